@@ -13,7 +13,7 @@ public final class ByteSearch {
 
     private ByteSearch() {}
 
-    /** Where the first byte of this value, which is not negative, stands in {@code [from, end)}, or -1. */
+    /** Returns the index of the first occurrence of a non-negative byte in {@code [from, end)}, or -1. */
     public static int find(byte value, byte[] bytes, int from, int end) {
         long values = value * ONES;
         int at = from;
@@ -33,7 +33,7 @@ public final class ByteSearch {
         return -1;
     }
 
-    /** How many bytes of this value, which is not negative, stand in {@code [from, end)}. */
+    /** Returns the number of occurrences of a non-negative byte in {@code [from, end)}. */
     public static int count(byte value, byte[] bytes, int from, int end) {
         long values = value * ONES;
         int count = 0;
@@ -49,7 +49,7 @@ public final class ByteSearch {
         return count;
     }
 
-    /** Where the first byte stands that is one of two, as {@link #find} has it. */
+    /** Returns the index of the first occurrence of either byte, like {@link #find}. */
     static int findEither(byte value, byte other, byte[] bytes, int from, int end) {
         long values = value * ONES;
         long others = other * ONES;

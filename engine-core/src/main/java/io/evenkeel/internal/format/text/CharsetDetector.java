@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out the charset of a text by what it begins with: a byte order mark, or zeros where UTF-16 and UTF-32 have them. What
- * shows neither is UTF-8 as far as one can say: charsets of single bytes leave no sign. Stateless.
+ * Detects the charset of a text from its first bytes: a byte order mark, or the zero bytes of UTF-16 and UTF-32.
+ * Otherwise it assumes UTF-8, because single-byte charsets have no signature. Stateless.
  */
 final class CharsetDetector {
 
@@ -27,7 +27,7 @@ final class CharsetDetector {
 
     private static final List<String> WITHOUT_MARK = List.of("UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE");
 
-    /** So few characters must all be of ASCII to tell a charset. */
+    /** A text this short must be all ASCII to identify a charset. */
     private static final int FEW_CHARACTERS = 16;
 
     private CharsetDetector() {}
@@ -46,10 +46,10 @@ final class CharsetDetector {
     }
 
     /**
-     * A charset and what tells it.
+     * A detected charset.
      *
-     * @param markBytes how long the byte order mark is; 0 if there is none
-     * @param why in words
+     * @param markBytes the length of the byte order mark; 0 if there is none
+     * @param why a description of the evidence
      */
     record Found(String charsetName, int markBytes, String why) {
 
@@ -58,7 +58,7 @@ final class CharsetDetector {
         }
     }
 
-    /** Finds out the charset of a text, by its first bytes. */
+    /** Detects the charset of a text from its first bytes. */
     static Found find(byte[] head) {
         for (Mark mark : MARKS) {
             if (mark.begins(head)) {
@@ -86,7 +86,7 @@ final class CharsetDetector {
         return new Found(StandardCharsets.UTF_8.name(), 0, "by default");
     }
 
-    /** Whether there are bytes beyond ASCII, and most of them are no UTF-8. */
+    /** Returns whether there are non-ASCII bytes, most of which are not valid UTF-8. */
     static boolean isOtherThanUtf8(byte[] head) {
         return decode(head, StandardCharsets.UTF_8) == null && Utf8Decoder.isOfOtherCharset(head, 0, head.length);
     }
@@ -99,7 +99,7 @@ final class CharsetDetector {
         return !isAscii && decode(head, StandardCharsets.UTF_8) != null;
     }
 
-    /** The characters, without one that is cut at the end; null if there are bytes that are no text. */
+    /** Returns the characters, without a truncated one at the end; null if there are malformed bytes. */
     private static @Nullable CharBuffer decode(byte[] head, Charset charset) {
         CharBuffer characters = CharBuffer.allocate(head.length + 1);
         CoderResult result = charset.newDecoder()
@@ -110,9 +110,9 @@ final class CharsetDetector {
     }
 
     /**
-     * How many characters speak for a charset of more than one byte: those of ASCII. 0 if something speaks against it: bytes
-     * that are no text, characters that texts don't have, or most pairs of bytes being two characters of ASCII, which is what
-     * text of single bytes with a few zeros in it looks like.
+     * Returns the evidence for a multi-byte charset: the number of ASCII characters. Returns 0 if there is evidence
+     * against it: malformed bytes, characters that text does not have, or byte pairs that are mostly two ASCII
+     * characters, as in single-byte text with a few zeros.
      */
     private static int signs(byte[] head, Charset charset) {
         CharBuffer characters = decode(head, charset);

@@ -4,10 +4,10 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.nio.charset.Charset;
 
-/** What is said of bytes that are no text in the charset that a file is read in. Stateless. */
+/** Describes bytes that are malformed in the charset in which a file is read. Stateless. */
 public final class CharsetProblem {
 
-    /** The charset that most files without a mark are in that are not UTF-8. */
+    /** The most common charset of files that have no byte order mark and are not UTF-8. */
     private static final Charset LEGACY = Charset.forName("windows-1252");
 
     private static final int SHOWN_BEFORE = 30;
@@ -16,8 +16,8 @@ public final class CharsetProblem {
     private CharsetProblem() {}
 
     /**
-     * Whether a line or row of a file that does not say its charset shows that it is not UTF-8, rather than UTF-8 of which a
-     * few bytes are broken.
+     * Returns whether a line or row of a file with an undeclared charset indicates another charset, rather than UTF-8
+     * with a few corrupt bytes.
      */
     public static boolean isOfOtherCharset(TextDialect dialect, boolean isSaid, byte[] bytes, int from, int to) {
         return !isSaid
@@ -27,12 +27,12 @@ public final class CharsetProblem {
     }
 
     /**
-     * What to throw.
+     * Returns the exception for malformed bytes.
      *
-     * @param place the line, in words
-     * @param isSaid whether somebody said the charset
-     * @param bytes in which the line or row stands from {@code from} to below {@code to}
-     * @param wrong where the first byte stands that is no text
+     * @param place a description of the line
+     * @param isSaid whether the charset was configured
+     * @param bytes holds the line or row in {@code [from, to)}
+     * @param wrong the index of the first malformed byte
      */
     public static EngineException of(
             String file, String place, TextDialect dialect, boolean isSaid, byte[] bytes, int from, int to, int wrong) {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the first values of one column show of how its numbers and dates are written. Where they disagree, the majority decides,
- * and the others are rejected when they are read. Immutable.
+ * The evidence in one column's first values on the notation of its numbers and dates. Where they disagree, the majority
+ * decides, and the others are rejected when they are read. Immutable.
  *
  * @param mark the decimal mark; null if no value shows it
  * @param hasAmbiguousPoint whether a value such as {@code 1.250} is among them
@@ -90,7 +90,7 @@ public record ColumnEvidence(
         }
     }
 
-    /** The most frequent answer; of equally frequent ones, the first. */
+    /** Returns the most frequent answer; of equally frequent ones, the first. */
     private static <T> Optional<T> majority(Stream<Optional<T>> answers) {
         Map<T, Integer> counts = new LinkedHashMap<>();
         answers.flatMap(Optional::stream).forEach(answer -> counts.merge(answer, 1, Integer::sum));

@@ -9,12 +9,12 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Adapts conditions to the rows that are read, so that they select the rows of the equivalent filter. Stateless. */
+/** Adapts predicates to the rows that are read, so that they select the rows of the equivalent filter. Stateless. */
 public final class ConditionRewrites {
 
     private ConditionRewrites() {}
 
-    /** Replaces each comparison, null test and typed node of a condition. */
+    /** Replaces each comparison, null test and typed node of a predicate. */
     public static ConditionNode mapLeaves(ConditionNode condition, UnaryOperator<ConditionNode> change) {
         if (condition instanceof ConditionNode.AllOf all) {
             return new ConditionNode.AllOf(all.conditions().stream()
@@ -30,7 +30,7 @@ public final class ConditionRewrites {
         return change.apply(condition);
     }
 
-    /** The same condition on other column names. */
+    /** Returns the same predicate on other column names. */
     public static ConditionNode renamed(ConditionNode condition, UnaryOperator<String> names) {
         return mapLeaves(condition, leaf -> {
             if (leaf instanceof ConditionNode.Typed typed) {

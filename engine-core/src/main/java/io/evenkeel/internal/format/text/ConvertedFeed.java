@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Text of any charset as UTF-8. Bytes that are no text become the byte 0xFF, which is no text in UTF-8 either, so that whoever
- * decodes that deals with them. Confined to the task's thread.
+ * Text of any charset as UTF-8. Malformed bytes become 0xFF, which is malformed in UTF-8 too, so that the downstream
+ * decoder handles them. Confined to the task's thread.
  */
 final class ConvertedFeed implements ByteFeed {
 
@@ -34,7 +34,7 @@ final class ConvertedFeed implements ByteFeed {
     private byte[] converted = new byte[0];
     private int next;
 
-    /** How many bytes were converted before those at hand. */
+    /** The number of bytes converted before the current buffer. */
     private long before;
 
     private long boundary;
@@ -72,7 +72,7 @@ final class ConvertedFeed implements ByteFeed {
         return given;
     }
 
-    /** Reads more behind what is left; nothing behind the piece before all of the piece is converted. */
+    /** Refills the buffer; reads nothing after the piece until the whole piece is converted. */
     private void fill() throws IOException {
         source.compact();
         long wanted = boundary == Long.MAX_VALUE ? Math.min(source.remaining(), leftOfPiece) : source.remaining();

@@ -7,7 +7,7 @@ final class CurrencySign {
 
     private CurrencySign() {}
 
-    /** The only sign in a text that has digits, too, and no letters. */
+    /** Returns the only currency sign in a string that also has digits and no letters. */
     static Optional<String> of(String text) {
         int at = place(text);
         boolean isOnly = at >= 0 && place(text.substring(at + 1)) < 0;
@@ -27,7 +27,7 @@ final class CurrencySign {
         return -1;
     }
 
-    /** A number without the sign, if that stands before or behind all digits. */
+    /** Returns a number without the sign, if that precedes or follows all digits. */
     static String remove(String text, String sign) {
         int at = sign.isEmpty() ? -1 : text.indexOf(sign);
         if (at < 0) {

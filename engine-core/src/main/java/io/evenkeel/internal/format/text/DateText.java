@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Dates and times as people and their programs write them, as ISO 8601 has them. Stateless. */
+/** Converts dates and times in common notations to ISO 8601. Stateless. */
 final class DateText {
 
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.])\\s?(\\d{1,2})\\2\\s?(\\d{1,2})\\.?");
@@ -31,11 +31,7 @@ final class DateText {
 
     private DateText() {}
 
-    /**
-     * A date.
-     *
-     * @return empty if the text is none
-     */
+    /** Returns the date, or empty if the string is not one. */
     static Optional<LocalDate> date(String text, DateOrder order) throws UnclearValueException {
         Matcher date = YEAR_FIRST.matcher(text);
         if (date.matches()) {
@@ -106,7 +102,7 @@ final class DateText {
                 : withCentury(year, date(year, String.valueOf(month.get().getValue()), day));
     }
 
-    /** Of two digits, programs take those below 30 for years of this century, those from 70 on for such of the last one. */
+    /** Programs agree that two-digit years below 30 are in this century, and those from 70 in the last one. */
     private static Optional<LocalDate> withCentury(String year, Optional<LocalDate> date) throws UnclearValueException {
         if (date.isPresent() && year.length() == 2 && year.charAt(0) >= '3' && year.charAt(0) < '7') {
             throw new UnclearValueException(
@@ -126,7 +122,7 @@ final class DateText {
         }
     }
 
-    /** A time of the day; empty if the text is none. */
+    /** Returns the time of day, or empty if the string is not one. */
     static Optional<LocalTime> time(String text) {
         Matcher time = TIME.matcher(text);
         if (!time.matches()) {
@@ -152,7 +148,7 @@ final class DateText {
         }
     }
 
-    /** A date with or without a time, as ISO 8601 has it; one without stands for the beginning of the day. */
+    /** Returns a date and time in ISO 8601; a date without a time means the start of the day. */
     static Optional<String> dateAndTime(String text, DateOrder order) throws UnclearValueException {
         Matcher both = DATE_AND_TIME.matcher(text);
         Optional<LocalDate> date = date(both.matches() ? both.group(1) : text, order);
@@ -162,7 +158,7 @@ final class DateText {
                 : Optional.empty();
     }
 
-    /** A date that may have a time of midnight behind it. */
+    /** Returns a date, which may be followed by a time of midnight. */
     static Optional<String> day(String text, DateOrder order) throws UnclearValueException {
         Matcher both = DATE_AND_TIME.matcher(text);
         boolean isMidnight = both.matches()
@@ -170,7 +166,7 @@ final class DateText {
         return date(isMidnight ? both.group(1) : text, order).map(LocalDate::toString);
     }
 
-    /** A date, time and offset. */
+    /** Parses a date, time and offset. */
     static Optional<OffsetDateTime> moment(String text, DateOrder order) throws UnclearValueException {
         Matcher parts = WITH_OFFSET.matcher(text);
         if (!parts.matches()) {
@@ -181,7 +177,7 @@ final class DateText {
                 .flatMap(offset -> local.map(time -> LocalDateTime.parse(time).atOffset(offset)));
     }
 
-    /** A time of day and an offset, such as PostgreSQL's {@code 10:00:00+01}. */
+    /** Parses a time of day and an offset, such as PostgreSQL's {@code 10:00:00+01}. */
     static Optional<String> timeWithOffset(String text) {
         Matcher parts = WITH_OFFSET.matcher(text);
         return parts.matches()
@@ -198,13 +194,13 @@ final class DateText {
         }
     }
 
-    /** Returns whether a text is a date or timestamp such as 1/2/2026 or 1-2-2026. */
+    /** Returns whether a string is a date or timestamp such as 1/2/2026 or 1-2-2026. */
     static boolean isSlashed(String text) {
         return matchYearLast(text, false).isPresent();
     }
 
     /**
-     * Returns whether the day precedes the month in a text; empty if it is no date, or does not show it.
+     * Returns whether the day precedes the month in a string; empty if it is not a date, or does not show it.
      *
      * @param dotted whether to consider dates with dots, or those with slashes and dashes
      */
@@ -220,7 +216,7 @@ final class DateText {
         });
     }
 
-    /** Returns whether a text is a date or timestamp only with the day and month in the other order. */
+    /** Returns whether a string is a date or timestamp only with the day and month in the other order. */
     static boolean contradicts(String text, DateOrder order) {
         boolean startsWithYear =
                 text.length() > 2 && Character.isDigit(text.charAt(1)) && Character.isDigit(text.charAt(2));

@@ -3,14 +3,14 @@ package io.evenkeel.internal.format.text;
 import io.evenkeel.internal.format.file.InputFile;
 
 /**
- * A text file and what was found out of it. Immutable.
+ * A text file and its detected format. Immutable.
  *
- * @param text the whole file with how it is read
- * @param why what told it, in words
+ * @param text the whole file with its dialect
+ * @param why a description of the evidence
  */
 public record DetectedText(TextPiece text, String why) {
 
-    /** The same for who reads objects of JSON: a file may be a document that has them, and not one on each line. */
+    /** Returns the format for a reader of JSON objects: the file may be one document instead of JSON Lines. */
     public DetectedText ofObjects(byte[] head) {
         return ObjectFeed.isDocument(text.dialect().asDocument().asUtf8(head))
                 ? new DetectedText(new TextPiece(text.piece(), text.dialect().asDocument()), why + ", a JSON document")
@@ -21,12 +21,12 @@ public record DetectedText(TextPiece text, String why) {
         return text.piece().file();
     }
 
-    /** Whether it is what one would take it for without a look. */
+    /** Returns whether it has the default format. */
     public boolean isUsual() {
         return !file().isPacked() && text.dialect().isUsual();
     }
 
-    /** What it is, for people: {@code gzip, UTF-16LE by its byte order mark}. */
+    /** Returns a description such as {@code gzip, UTF-16LE by its byte order mark}. */
     public String words() {
         String packed = file().packedAs();
         return (packed.isEmpty() ? "" : packed + ", ") + text.dialect().charsetName() + " " + why;

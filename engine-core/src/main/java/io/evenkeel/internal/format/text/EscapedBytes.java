@@ -1,8 +1,8 @@
 package io.evenkeel.internal.format.text;
 
 /**
- * Bytes that are no text, carried in a string: byte {@code b} of 0x80 to 0xFF as the lone surrogate U+DC00 + b. No
- * decoder gives a lone surrogate, so they can't be mistaken for text (Unicode's "surrogate escape", PEP 383).
+ * Malformed bytes, carried in a string: byte {@code b} of 0x80 to 0xFF as the lone surrogate U+DC00 + b. No decoder
+ * produces a lone surrogate, so they can't be mistaken for text (Unicode's "surrogate escape", PEP 383).
  */
 final class EscapedBytes {
 
@@ -12,7 +12,7 @@ final class EscapedBytes {
         return (char) (0xDC00 + value);
     }
 
-    /** Whether a surrogate that is not part of a pair stands for a byte. */
+    /** Returns whether a surrogate that is not part of a pair stands for a byte. */
     static boolean isKept(char character) {
         return character >= 0xDC80 && character <= 0xDCFF;
     }

@@ -19,11 +19,11 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * A type of values and how they are read from text; white space around anything but text is left out. Immutable.
+ * A value type and its parser; surrounding white space is ignored except for strings. Immutable.
  *
  * @param title for messages
  * @param primitive whether there is no null
- * @param reader throws what it likes at a text that is no value
+ * @param reader may throw any exception for an invalid string
  */
 public record FieldType(String title, boolean primitive, Function<String, Object> reader) {
 
@@ -73,11 +73,11 @@ public record FieldType(String title, boolean primitive, Function<String, Object
     }
 
     /**
-     * Whole numbers may have a point or an exponent, as other programs write them, where no part of the value is lost: 7.0
-     * and 7e3 are some, 7.5 is none.
+     * Integers may have a point or an exponent, as other programs write them, where no part of the value is lost: 7.0
+     * and 7e3 are valid, 7.5 is not.
      *
      * @param digits reads a number of digits alone
-     * @param exactly throws where the value is not whole, or too large
+     * @param exactly throws where the value is not an integer, or too large
      */
     private static FieldType whole(
             String title, Function<String, Object> digits, Function<BigDecimal, Object> exactly) {
@@ -98,7 +98,7 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         return true;
     }
 
-    /** Refuses exponents that would fill the memory with zeros. */
+    /** Rejects exponents that would fill the memory with zeros. */
     private static BigInteger wholeValue(BigDecimal number) {
         if (number.scale() > LARGEST_EXPONENT || number.scale() < -LARGEST_EXPONENT) {
             throw new ArithmeticException("the exponent is too large");
@@ -110,7 +110,7 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         return new FieldType(title, false, text -> reader.apply(text.strip()));
     }
 
-    /** The type of a class, if it is one. */
+    /** Returns the type of a class, if it is supported. */
     public static Optional<FieldType> of(Class<?> type) {
         return KNOWN.get(type);
     }
@@ -130,7 +130,7 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         return new FieldType(title, true, reader);
     }
 
-    /** The value, if the text is one. */
+    /** Returns the value, or empty if the string is invalid. */
     public Optional<Object> parse(String text) {
         try {
             return Optional.of(reader.apply(text));
@@ -139,12 +139,12 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         }
     }
 
-    /** Whether a text says that there is no value: a blank one that is none itself. */
+    /** Returns whether a string means null: it is blank and not a valid value. */
     public boolean isNothing(String text) {
         return text.isBlank() && parse(text).isEmpty();
     }
 
-    /** Whether white space in a field belongs to a value of a class. */
+    /** Returns whether white space in a field belongs to a value of a class. */
     public static boolean keepsPadding(Class<?> type) {
         return type == String.class || type == char.class || type == Character.class;
     }

@@ -52,7 +52,7 @@ final class JsonSplitter {
         add(new Text("", 0, position, position, true));
     }
 
-    /** Returns whether the next line starts at the top level and all earlier texts were taken. */
+    /** Returns whether the next line starts at the top level and all earlier results were polled. */
     boolean isIdle() {
         return lists == 0 && open.isEmpty() && ready.isEmpty() && input.isEmpty();
     }

@@ -6,7 +6,7 @@ public interface LineDecoder {
     /** Decodes a line, dealing with malformed bytes as configured. */
     String decode(byte[] bytes, int offset, int length) throws MalformedLineException;
 
-    /** In how many lines bytes were replaced or kept so far. */
+    /** Returns the number of lines so far whose malformed bytes were replaced or preserved. */
     long repairedLines();
 
     /** Returns whether it decodes UTF-8, so that valid bytes may be copied instead. */

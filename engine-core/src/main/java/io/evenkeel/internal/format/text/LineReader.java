@@ -12,14 +12,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps over the lines of one piece of a file. A line belongs to the piece in which its first byte lies, so the last
- * line may reach beyond the piece, and what comes before the first line start is left to the piece before. In a piece of a
- * packed file, where the byte before it is not known, a line that begins with the piece is left to the piece before, too.
- * Confined to the task's thread; closes its bytes.
+ * Steps over the lines of one piece of a file. A line belongs to the piece that contains its first byte, so the last
+ * line may reach beyond the piece, and the bytes before the first line start belong to the previous piece. In a piece
+ * of a compressed file, where the preceding byte is unknown, a line that begins with the piece belongs to the previous
+ * piece too. Confined to the task's thread; closes its bytes.
  */
 final class LineReader implements AutoCloseable {
 
-    /** Up to this size the text before a piece is read again to tell the line that an error stands on. */
+    /** Up to this size the text before a piece is read again to find the line number of an error. */
     private static final long MAX_COUNTED_BYTES = 1L << 30;
 
     /** Stands for the first and last byte of a blank line. */
@@ -35,7 +35,7 @@ final class LineReader implements AutoCloseable {
     /** Lines that start here or later belong to the next piece. */
     private long end;
 
-    /** What is read and not yet given; {@code buffer[0]} is the byte at {@code offset} of the text. */
+    /** The bytes read but not yet returned; {@code buffer[0]} is the byte at {@code offset} of the text. */
     private byte[] buffer;
 
     private final int bufferBytes;
@@ -63,7 +63,7 @@ final class LineReader implements AutoCloseable {
     }
 
     /**
-     * Opens a piece and stands before the first line that belongs to it.
+     * Opens a piece positioned before the first line that belongs to it.
      *
      * @param bufferBytes how much is read at a time
      */
@@ -94,13 +94,13 @@ final class LineReader implements AutoCloseable {
         }
     }
 
-    /** The first line start of the piece stands behind a line end, which may be the last byte of the piece before. */
+    /** The first line start of the piece follows a line end, which may be the last byte of the piece before. */
     private void skipLineOfPieceBefore() throws IOException {
         while (position() < end) {
             int stop = lineEnd(next);
             if (stop >= 0) {
                 next = stop;
-                int bytes = lineEndBytes(); // which may move what is in the buffer
+                int bytes = lineEndBytes(); // which may move the buffer's content
                 next += bytes;
                 return;
             }
@@ -113,7 +113,7 @@ final class LineReader implements AutoCloseable {
 
     private void skipByteOrderMark(int markBytes) throws IOException {
         while (limit - next < markBytes && fill()) {
-            // A read may give fewer bytes than there are.
+            // A read may return fewer bytes than are available.
         }
         if (markBytes > 0) {
             next += Math.min(markBytes, limit - next);
@@ -121,14 +121,14 @@ final class LineReader implements AutoCloseable {
         }
     }
 
-    /** Where the next line end begins, from a place in the buffer on; -1 if none is there. */
+    /** Returns the index of the next line end from a buffer index; -1 if there is none. */
     private int lineEnd(int from) {
         return ending == LineEnding.ANY
                 ? ByteSearch.findEither((byte) '\n', (byte) '\r', buffer, from, limit)
                 : ByteSearch.find((byte) '\n', buffer, from, limit);
     }
 
-    /** How many bytes the line end has that begins at {@code next}: a return may have a line feed behind it. */
+    /** Returns the length of the line end at {@code next}: a line feed may follow a carriage return. */
     private int lineEndBytes() throws IOException {
         if (buffer[next] != '\r') {
             return 1;
@@ -200,7 +200,7 @@ final class LineReader implements AutoCloseable {
         return value >= 0 && value <= ' ' && Character.isWhitespace(value);
     }
 
-    /** The lines behind the one at hand, as far as the buffer has so many bytes behind them. */
+    /** Returns the lines after the current one that leave {@code slack} bytes of the buffer after them. */
     LinesAhead ahead(int slack, boolean isUtf8) {
         int stop = (int) Math.min(Math.min(limit, buffer.length - slack), (long) next + maxLineBytes);
         stop = ending == LineEnding.ANY ? next : stop; // there may be no line feeds
@@ -210,7 +210,7 @@ final class LineReader implements AutoCloseable {
         return new LinesAhead(buffer, next, (int) Math.min(stop, end - offset), isUtf8);
     }
 
-    /** Steps over so many of these, which end at a place in the buffer. */
+    /** Skips this many of those lines, which end at a buffer index. */
     void stepOver(int count, int stop) {
         next = stop;
         lines += count;
@@ -302,7 +302,7 @@ final class LineReader implements AutoCloseable {
                                 + HeapLimit.REMEDY);
     }
 
-    /** The line's characters. */
+    /** Returns the decoded line. */
     String line(LineDecoder decoder) {
         try {
             return decoder.decode(buffer, lineStart, lineLength);
@@ -319,7 +319,10 @@ final class LineReader implements AutoCloseable {
         }
     }
 
-    /** Which line of the file it is, in words; for errors, since lines before the piece are counted first. */
+    /**
+     * Returns a description of the line's number in the file. For errors only, because it counts the lines before the
+     * piece.
+     */
     private String lineNumber() {
         long before = 0;
         if (piece.start() > 0) {
@@ -343,12 +346,12 @@ final class LineReader implements AutoCloseable {
         return lines;
     }
 
-    /** The file that is read, as messages call it. */
+    /** Returns the file's name for messages. */
     String file() {
         return piece.name();
     }
 
-    /** Where in the text the line at hand starts, for messages. */
+    /** Returns the current line's offset, for messages. */
     String linePlace() {
         return place(lineOffset());
     }
@@ -363,17 +366,17 @@ final class LineReader implements AutoCloseable {
         return offset + lineStart;
     }
 
-    /** Where in the text the piece starts. */
+    /** Returns the piece's offset in the text. */
     long start() {
         return text.isPlaced() ? piece.start() : 0;
     }
 
-    /** How far the places of the piece's lines reach. */
+    /** Returns the extent of the positions of the piece's lines. */
     long places() {
         return text.places();
     }
 
-    /** Where in the text the next line starts. */
+    /** Returns the next line's offset in the text. */
     long position() {
         return offset + next;
     }
@@ -386,7 +389,7 @@ final class LineReader implements AutoCloseable {
         }
     }
 
-    /** Reads more behind what is there, keeping what is not given yet; false at the end. */
+    /** Refills the buffer, retaining unconsumed bytes; returns false at the end. */
     private boolean fill() throws IOException {
         int kept = limit - next;
         if (next > 0 || kept == buffer.length) {
@@ -408,7 +411,7 @@ final class LineReader implements AutoCloseable {
         return true;
     }
 
-    /** The buffer itself, a larger one for a long line, or a small one again behind it. */
+    /** Returns the buffer itself, a larger one for a long line, or a small one again after that line. */
     private byte[] roomFor(int kept) {
         if (kept >= buffer.length / 2) {
             long wanted = Math.min(Math.max(bufferBytes, 2L * kept), Math.max(bufferBytes, maxLineBytes + 3L));

@@ -81,8 +81,8 @@ public final class LineWriter implements AutoCloseable {
     }
 
     /**
-     * Writes what the JDK, which is several times faster, makes of a line; false, and nothing is written, if that may have
-     * put a question mark for a character, or the line is too long.
+     * Writes a line with the JDK's encoder, which is several times faster. Returns false, having written nothing, if
+     * that may have substituted a question mark or the line is too long.
      */
     private boolean writeWhole(String line) throws IOException {
         if (line.length() > WHOLE_LINE || !charset.equals(StandardCharsets.UTF_8)) {
@@ -126,7 +126,7 @@ public final class LineWriter implements AutoCloseable {
         }
     }
 
-    /** Encodes a character above the plain ones; false if the charset has no bytes for it and a question mark stands in. */
+    /** Encodes a character above the plain ones; returns false if it is unmappable and a question mark replaces it. */
     private boolean encode(int character) {
         if (character <= Character.MAX_VALUE && EscapedBytes.isKept((char) character)) {
             buffer[used++] = EscapedBytes.toByte((char) character);
@@ -166,17 +166,17 @@ public final class LineWriter implements AutoCloseable {
         used = 0;
     }
 
-    /** How many were written. */
+    /** Returns the number of lines written. */
     public long lines() {
         return lines;
     }
 
-    /** In how many lines a question mark stands in for a character. */
+    /** Returns the number of lines in which a question mark replaces a character. */
     public long repairedLines() {
         return repairedLines;
     }
 
-    /** How long the file is with all that was written. */
+    /** Returns the file's length, including buffered bytes. */
     long bytes() {
         return flushedBytes + used;
     }

@@ -38,7 +38,7 @@ public final class LinesOfSplit implements Closeable {
     private List<PathColumn> columns = List.of();
     private LineDecoder decoder = TextCharsets.decoder(TextDialect.USUAL, Malformed.REFUSE);
 
-    /** How far the places of the pieces reach that were read. */
+    /** The extent of the positions in the pieces already read. */
     private long before;
 
     private int lines;
@@ -68,7 +68,7 @@ public final class LinesOfSplit implements Closeable {
         this.pieces = split.pieces().iterator();
     }
 
-    /** Steps to the next line; false behind the last one. */
+    /** Steps to the next line; returns false after the last one. */
     public boolean advance() throws IOException {
         LineReader reader = reader();
         while (reader != null) {
@@ -81,7 +81,7 @@ public final class LinesOfSplit implements Closeable {
         return false;
     }
 
-    /** The line's text; called once for each. */
+    /** Returns the line's text; called once per line. */
     public String line() {
         LineReader reader = current();
         if (objects != null) {
@@ -113,12 +113,12 @@ public final class LinesOfSplit implements Closeable {
         }
     }
 
-    /** Lines of the same piece that follow the one at hand, as far as the buffer has so many bytes behind them. */
+    /** Returns the piece's lines after the current one that leave {@code slack} bytes of the buffer after them. */
     public LinesAhead ahead(int slack) {
         return current().ahead(slack, decoder instanceof Utf8Decoder);
     }
 
-    /** Steps over so many of these, which end at a place in the buffer; they count as read. */
+    /** Skips this many of those lines, which end at a buffer index; they count as read. */
     public void stepOver(int count, int stop) {
         current().stepOver(count, stop);
         count(current(), count);
@@ -149,28 +149,28 @@ public final class LinesOfSplit implements Closeable {
         };
     }
 
-    /** The file in which the line is, as messages call it. */
+    /** Returns the name of the line's file, for messages. */
     public String file() {
         return current().file();
     }
 
-    /** The piece in which the line is. */
+    /** Returns the line's piece. */
     public FilePiece piece() {
         return Objects.requireNonNull(currentPiece, "there is no line");
     }
 
-    /** The columns that the path of the file has in which the line is; the same list for all of its lines. */
+    /** Returns the partition columns of the line's file; the same list for all of its lines. */
     public List<PathColumn> columns() {
         return columns;
     }
 
-    /** How many bytes of the split lie before the end of the line, as {@link TextPiece#places} counts them. */
+    /** Returns how many bytes of the split precede the end of the line, as {@link TextPiece#places} counts them. */
     public long place() {
         LineReader reader = current();
         return before + (objects == null ? reader.position() : objects.current().end()) - reader.start();
     }
 
-    /** Where the line starts, in the unpacked text of its file, for messages: {@code byte 4096}. */
+    /** Returns the line's offset in the decompressed text of its file, for messages: {@code byte 4096}. */
     public String linePlace() {
         return objects == null
                 ? current().linePlace()
@@ -184,7 +184,7 @@ public final class LinesOfSplit implements Closeable {
         return current;
     }
 
-    /** The reader of the piece at hand, null behind the last one. */
+    /** Returns the reader of the current piece; null after the last one. */
     private @Nullable LineReader reader() {
         if (current == null && pieces.hasNext()) {
             TextPiece piece = pieces.next();

@@ -1,17 +1,19 @@
 package io.evenkeel.internal.format.text;
 
-/** A byte that is no text where such bytes are refused; whoever knows the file adds its name. */
+/** A malformed byte under a policy that rejects them; the caller, which knows the file, adds its name. */
 public final class MalformedLineException extends Exception {
 
     private final int index;
 
-    /** @param index where the byte stands, from the start of the line */
+    /**
+     * @param index the byte's offset in the line
+     */
     MalformedLineException(int index) {
         super("malformed byte at " + index + " of the line");
         this.index = index;
     }
 
-    /** Where the byte stands, from the start of the line. */
+    /** Returns the byte's offset in the line. */
     public int index() {
         return index;
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The months by their names in languages of Europe, whole and short. Stateless. */
+/** The full and abbreviated month names in European languages. Stateless. */
 final class MonthNames {
 
     private static final List<String> LANGUAGES =
@@ -42,7 +42,7 @@ final class MonthNames {
         return name.toLowerCase(Locale.ROOT).replace(".", "");
     }
 
-    /** The month of a name; empty if it is none, or that of different ones in two languages. */
+    /** Returns the month of a name; empty if it is unknown, or means different months in two languages. */
     static Optional<Month> find(String name) {
         Set<Month> found = MONTHS.getOrDefault(key(name), Set.of());
         return found.size() == 1 ? Optional.of(found.iterator().next()) : Optional.empty();

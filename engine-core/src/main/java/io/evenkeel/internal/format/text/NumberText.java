@@ -4,12 +4,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Numbers as people and their programs write them: {@code 1.234,50}, {@code 1 234.5}, {@code 1'234}, {@code 12,5-}. Stateless.
- */
+/** Parses numbers in common notations: {@code 1.234,50}, {@code 1 234.5}, {@code 1'234}, {@code 12,5-}. Stateless. */
 final class NumberText {
 
-    /** What groups digits beside points and commas: blanks, also narrow ones and such that don't end a line, and apostrophes. */
+    /**
+     * The grouping separators besides points and commas: spaces, including narrow and non-breaking ones, and
+     * apostrophes.
+     */
     private static final String GROUPING = "[ \u00A0\u2009\u202F'\u2019]";
 
     private static final Pattern GROUPED = Pattern.compile("\\d{1,3}(?:" + GROUPING + "\\d{3})+(?:[.,]\\d*)?");
@@ -25,9 +26,7 @@ final class NumberText {
     private NumberText() {}
 
     /**
-     * A number with a point before its decimals and nothing between its digits, as Java reads it.
-     *
-     * @return empty if the text is none
+     * Returns a number in Java's notation, with a decimal point and no grouping; empty if the string is not a number.
      */
     static Optional<String> plain(String text, DecimalMark mark) throws UnclearValueException {
         if (mark == DecimalMark.ASSUMED_POINT) {
@@ -50,7 +49,7 @@ final class NumberText {
         String digits = number.substring(sign.length());
         if (GROUPED.matcher(digits).matches()) {
             digits = ANY_GROUPING.matcher(digits).replaceAll("");
-            // Two things don't group digits in one number.
+            // A number never has two grouping separators.
             int at = markAt(digits);
             return Optional.of(sign + (at < 0 ? digits : digits.substring(0, at) + "." + digits.substring(at + 1)));
         }
@@ -61,7 +60,7 @@ final class NumberText {
         String mantissa = exponent < 0 ? digits : digits.substring(0, exponent);
         String rest = exponent < 0 ? "" : digits.substring(exponent);
         if (exponent >= 0 && count(mantissa, '.') + count(mantissa, ',') == 1) {
-            return Optional.of(sign + mantissa.replace(',', '.') + rest); // nobody groups the digits before an exponent
+            return Optional.of(sign + mantissa.replace(',', '.') + rest); // digits before an exponent are never grouped
         }
         return mantissa(mantissa, mark).map(plain -> sign + plain + rest);
     }
@@ -117,7 +116,7 @@ final class NumberText {
                 : ungrouped(text.substring(0, at), grouping).map(whole -> whole + "." + text.substring(at + 1));
     }
 
-    /** The digits without what groups them, by three or as in India; empty if it does not. */
+    /** Returns the digits without separators, if they are grouped by three or in the Indian style; else empty. */
     private static Optional<String> ungrouped(String text, char grouping) {
         int first = text.indexOf(grouping);
         boolean isGrouped = first >= 1 && first <= 3 && text.charAt(0) != '0' && (text.length() - first) % 4 == 0;
@@ -136,13 +135,13 @@ final class NumberText {
         return count;
     }
 
-    /** What a text shows of the mark before decimals; empty if it is no number, or shows nothing. */
+    /** Returns the decimal mark that a string indicates; empty if it is not a number, or indicates none. */
     static Optional<DecimalMark> shown(String text) {
         if (text.length() > 40 || (text.indexOf('.') < 0 && text.indexOf(',') < 0)) {
             return Optional.empty();
         }
         if (text.indexOf(',') < 0 && count(text, '.') == 3) {
-            return Optional.empty(); // an address of the Internet
+            return Optional.empty(); // an IP address
         }
         boolean mayBePoint = mayBe(text, DecimalMark.POINT);
         boolean mayBeComma = mayBe(text, DecimalMark.COMMA);
@@ -151,7 +150,7 @@ final class NumberText {
                 : Optional.of(mayBePoint ? DecimalMark.POINT : DecimalMark.COMMA);
     }
 
-    /** Whether a text is a number with a decimal mark, or with either if that is null. */
+    /** Returns whether a string is a number with a decimal mark, or with either if that is null. */
     static boolean isNumber(String text, @Nullable DecimalMark mark) {
         return mark != null ? mayBe(text, mark) : mayBe(text, DecimalMark.POINT) || mayBe(text, DecimalMark.COMMA);
     }

@@ -5,8 +5,8 @@ import java.io.EOFException;
 import java.io.IOException;
 
 /**
- * The objects of a JSON document in UTF-8, one on each line: those of a list, or some that follow each other, over however many
- * lines. What is no object is a line, too, for whoever reads them to refuse. Confined to the task's thread.
+ * The objects of a JSON document in UTF-8, one on each line: those of a list, or some that follow each other, over
+ * however many lines. Other values become lines too, for the parser to reject. Confined to the task's thread.
  */
 final class ObjectFeed implements ByteFeed {
 
@@ -15,13 +15,13 @@ final class ObjectFeed implements ByteFeed {
     private final ByteFeed bytes;
     private final byte[] source = new byte[BUFFER_BYTES];
 
-    /** Lines that are not given yet. */
+    /** The lines not yet returned. */
     private byte[] lines = new byte[0];
 
     private int next;
     private int limit;
 
-    /** In how many objects and lists of a row the next byte stands. */
+    /** The nesting depth of the next byte within its row. */
     private int depth;
 
     /** How many lists around the rows are open. */
@@ -119,7 +119,7 @@ final class ObjectFeed implements ByteFeed {
         bytes.close();
     }
 
-    /** Whether the first bytes of a text, which are UTF-8, are those of a document and not of an object on each line. */
+    /** Returns whether the first UTF-8 bytes of a file are those of a JSON document rather than JSON Lines. */
     static boolean isDocument(byte[] head) {
         int at = firstOfText(head, 0);
         if (at == head.length) {
@@ -131,8 +131,8 @@ final class ObjectFeed implements ByteFeed {
     }
 
     /**
-     * Whether the first line has several complete objects, or ends where an object or list goes on in the next one, or behind a comma between
-     * objects. A line that was cut short, with another object below it, does not.
+     * Returns whether the first line has several complete objects, or ends where an object or list continues in the
+     * next one, or after a comma between objects. A truncated line, with another object below it, does not.
      */
     private static boolean goesOn(byte[] head, int from) {
         int open = 0;

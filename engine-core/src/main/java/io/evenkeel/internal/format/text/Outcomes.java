@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a condition can come to, for one row or for all rows of which only some things are known: a set of {@link #TRUE}, {@link
- * #FALSE} and {@link #UNKNOWN}, which is what comparisons with null give. One way of finding it for both keeps them together:
- * rows are left out unread only if none of them would be kept. Stateless.
+ * The possible results of a predicate, for one row or for rows that are only partly known: a set of {@link #TRUE},
+ * {@link #FALSE} and {@link #UNKNOWN}, the result of comparisons with null. Both cases share one evaluator, so rows are
+ * pruned only if none of them would be selected. Stateless.
  */
 public final class Outcomes {
 
@@ -20,25 +20,25 @@ public final class Outcomes {
 
     private Outcomes() {}
 
-    /** What is known of the columns of a row, or of many rows. */
+    /** The known column values of a row, or of many rows. */
     @FunctionalInterface
     public interface Known {
 
-        /** What is known of a column. */
+        /** Returns the known values of a column. */
         Values of(String column);
     }
 
-    /** Whether rows may be kept. */
+    /** Returns whether any row may be selected. */
     public static boolean canBeTrue(ConditionNode condition, Known known) {
         return (of(condition, known) & TRUE) != 0;
     }
 
-    /** Whether a file may have rows that are kept, by the columns in its path alone. */
+    /** Returns whether a file may have selected rows, judging by its partition columns alone. */
     public static boolean admits(ConditionNode condition, List<PathColumn> path) {
         return path.isEmpty() || canBeTrue(condition, name -> ofPath(path, name).orElse(Values.ANY));
     }
 
-    /** What is known of a column that the path of a file has. */
+    /** Returns the value of a partition column. */
     public static Optional<Values> ofPath(List<PathColumn> path, String column) {
         return path.stream()
                 .filter(known -> known.name().equals(column))
@@ -46,7 +46,7 @@ public final class Outcomes {
                 .map(Values.Stored::new);
     }
 
-    /** The outcomes that are possible, and maybe some that are not. */
+    /** Returns a superset of the possible outcomes. */
     public static int of(ConditionNode condition, Known known) {
         if (condition instanceof ConditionNode.Compared compared) {
             return ofSides(
@@ -81,10 +81,10 @@ public final class Outcomes {
     }
 
     /**
-     * Several conditions together, of which each may come to any of its outcomes.
+     * Combines the possible outcomes of several predicates.
      *
-     * @param weakest what the others decide over
-     * @param strongest what decides alone
+     * @param weakest the identity of the operator
+     * @param strongest the outcome that alone decides the result
      */
     private static int together(List<ConditionNode> conditions, Known known, int weakest, int strongest) {
         int outcomes = weakest;
@@ -102,14 +102,14 @@ public final class Outcomes {
         return outcomes;
     }
 
-    /** The columns that a condition names. */
+    /** Returns the columns that a predicate references. */
     public static Set<String> columns(ConditionNode condition) {
         Set<String> columns = new LinkedHashSet<>();
         collect(condition, true, columns);
         return columns;
     }
 
-    /** The columns that a condition compares with a value, without those that it only tests for null. */
+    /** Returns the columns that a predicate compares with a value, without those that it only tests for null. */
     public static Set<String> comparedColumns(ConditionNode condition) {
         Set<String> columns = new LinkedHashSet<>();
         collect(condition, false, columns);

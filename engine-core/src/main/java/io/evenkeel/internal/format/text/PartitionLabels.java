@@ -53,7 +53,7 @@ public final class PartitionLabels {
                 || (texts.stream().allMatch(text -> keepsText(type, text)) && !merges(scalar, texts));
     }
 
-    /** Returns whether the value of a text would be written to the directory that it came from. */
+    /** Returns whether the value of a string would be written to the directory that it came from. */
     private static boolean keepsText(ColumnType type, String text) {
         return ValueOrder.TextReading.USUAL
                 .read(type.javaClass(), text)

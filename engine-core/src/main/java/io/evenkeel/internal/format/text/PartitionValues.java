@@ -50,8 +50,8 @@ public final class PartitionValues {
     }
 
     /**
-     * Returns whether a text is another number than the floating-point value that it was parsed to, as 16777217 is for a
-     * float. Programs print a value with more or fewer of its digits, and all of these texts stand for it.
+     * Returns whether a string is another number than the floating-point value that it was parsed to, as 16777217 is
+     * for a float. Programs print a value with more or fewer of its digits, and all of these strings stand for it.
      */
     private static boolean isRounded(String text, Number parsed) {
         Optional<Object> decimal;

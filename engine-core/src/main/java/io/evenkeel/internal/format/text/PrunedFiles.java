@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of an input, and those of them that may have wanted rows, by their paths. Immutable.
+ * The files of an input, and those that remain after partition pruning. Immutable.
  *
- * @param where which rows are wanted; empty for all
+ * @param where the predicate; empty for all rows
  * @param listed all files that the input names
  * @param read those that are read
  */
@@ -38,25 +38,25 @@ public record PrunedFiles(Optional<ConditionNode> where, List<FilePiece> listed,
         return new PrunedFiles(where, listed, read);
     }
 
-    /** Returns whether a condition may decide which files are read. Releases differ in what they prune. */
+    /** Returns whether a predicate may decide which files are read. Releases differ in what they prune. */
     public boolean isPrunable() {
         return where.isPresent()
                 && listed.stream().anyMatch(piece -> !piece.file().columns().isEmpty());
     }
 
-    /** Returns the names of the files that are read if a condition may have chosen them, and otherwise none. */
+    /** Returns the names of the files that are read if a predicate may have chosen them, and otherwise none. */
     public List<String> selected() {
         return isPrunable() ? read.stream().map(FilePiece::name).toList() : List.of();
     }
 
-    /** All files that are stored, each once. */
+    /** Returns the distinct stored files. */
     public List<StoredFile> stored() {
         return listed.stream().map(piece -> piece.file().stored()).distinct().toList();
     }
 
     /**
-     * What an overwrite must not replace: the files that are read, and the root directories of the skipped ones. So a job may
-     * replace a partition that its condition skips, but not the whole table.
+     * Returns the paths that an overwrite must not replace: the files that are read, and the root directories of the
+     * skipped ones. So a job may replace a partition that its predicate skips, but not the whole table.
      */
     public List<StoredFile> protectedPaths() {
         return Stream.concat(
@@ -74,16 +74,16 @@ public record PrunedFiles(Optional<ConditionNode> where, List<FilePiece> listed,
         return new StoredFile(root.uri(), 0, 0);
     }
 
-    /** Those that are left out unread. */
+    /** Returns the pruned files. */
     public List<FilePiece> skipped() {
         Set<FilePiece> known = new HashSet<>(read);
         return listed.stream().filter(file -> !known.contains(file)).toList();
     }
 
     /**
-     * How many are left out, for people; empty if all rows are wanted.
+     * Returns a description of how many files are pruned; empty if there is no predicate.
      *
-     * @param more what is left out besides
+     * @param more whatever else is pruned
      */
     public String findings(String more) {
         return where.map(condition -> "; where " + condition + ": " + (listed.size() - read.size()) + " of "

@@ -107,8 +107,8 @@ final class StringConstants {
     }
 
     /**
-     * Returns the first date after a bound that lies between two values of a type: a day past the end of its month, as
-     * in {@code 2026-02-31}, or a time of day for dates.
+     * Returns the first date after a bound that is between two values of a type: a day past the end of its month, as in
+     * {@code 2026-02-31}, or a time of day for dates.
      */
     static Optional<LocalDate> dateAfter(String text, Class<?> type) {
         Matcher parts = DAY.matcher(text);

@@ -19,7 +19,7 @@ public final class TextCharsets {
                 || charset.equals(StandardCharsets.US_ASCII);
     }
 
-    /** Refuses charsets that text can't be written in. */
+    /** Rejects charsets that text can't be written in. */
     public static void requireWritable(Charset charset) {
         if (!isWritable(charset)) {
             throw new EngineException(
@@ -29,8 +29,8 @@ public final class TextCharsets {
     }
 
     /**
-     * Whether the bytes of ASCII stand for themselves and for nothing else, so that lines and fields are found as bytes: in
-     * UTF-8, and where each byte is a character.
+     * Returns whether ASCII bytes always mean their ASCII characters, so that lines and fields can be found in the
+     * bytes: true for UTF-8 and single-byte charsets that extend ASCII.
      */
     static boolean hasAsciiLines(Charset charset) {
         if (charset.equals(StandardCharsets.UTF_8)) {
@@ -49,7 +49,10 @@ public final class TextCharsets {
         return true;
     }
 
-    /** How lines of a file are decoded; those that are converted on the way come as UTF-8, and their bytes can't be kept. */
+    /**
+     * Returns the decoder for a file's lines. Transcoded files arrive as UTF-8, and their malformed bytes can't be
+     * preserved.
+     */
     public static LineDecoder decoder(TextDialect dialect, Malformed malformed) {
         Charset charset = dialect.charset();
         if (dialect.isConverted()) {

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how the text of files is read, by the first {@link CompressionDetector#HEAD_BYTES} bytes of each, unpacked: its charset, and whether
- * its lines end at carriage returns. Stateless.
+ * Detects the charset and line ending of text files from the first {@link CompressionDetector#HEAD_BYTES} decompressed
+ * bytes of each. Stateless.
  */
 public final class TextDetector {
 
@@ -23,12 +23,12 @@ public final class TextDetector {
 
     private TextDetector() {}
 
-    /** Finds out more of a text file, in the same look at its beginning. Thread-safe. */
+    /** Detects further properties of a text file from the same read of its head. Thread-safe. */
     @FunctionalInterface
     public interface Look<T> {
 
         /**
-         * Looks at a file.
+         * Examines a file.
          *
          * @param head its first bytes as {@link CompressionDetector.Look} has them
          */
@@ -36,16 +36,16 @@ public final class TextDetector {
     }
 
     /**
-     * Finds out what files are, and more of each.
+     * Detects the format of each file, and examines it further.
      *
-     * @throws io.evenkeel.error.EngineException naming a file that can't be read, or is of a format that is no text
+     * @throws io.evenkeel.error.EngineException naming a file that can't be read, or has a binary format
      */
     public static <T> List<T> look(List<FilePiece> files, TextOptions said, Look<T> look) {
         return CompressionDetector.look(
                 files, Optional.ofNullable(said.packing()), (file, head) -> look.at(find(file, head, said), head));
     }
 
-    /** Whether the first file of an input that has any text begins as JSON lines or a list of objects do. */
+    /** Returns whether the first non-blank file of an input starts like JSON Lines or a list of objects. */
     public static boolean areJsonLines(String input) {
         return CompressionDetector.list(
                         input,
@@ -61,7 +61,7 @@ public final class TextDetector {
                 .isPresent();
     }
 
-    /** What a file is that begins with these bytes. */
+    /** Returns the format of a file that starts with these bytes. */
     public static DetectedText find(InputFile file, byte[] head, TextOptions said) {
         CharsetDetector.Found charset = CharsetDetector.find(head);
         Optional<Charset> saidCharset = said.charset();
@@ -87,7 +87,7 @@ public final class TextDetector {
         return new DetectedText(new TextPiece(file.whole(), dialect), why);
     }
 
-    /** A text of another charset would lose its letters beyond ASCII, and not say so before the end. */
+    /** Text in another charset would lose its non-ASCII letters, which would not be reported before the end. */
     private static void warnOfOtherCharset(InputFile file, byte[] head, CharsetDetector.Found found) {
         boolean isUnsure = found.markBytes() == 0 && found.charsetName().equals("UTF-8");
         if (isUnsure && CharsetDetector.isOtherThanUtf8(head)) {
@@ -99,7 +99,7 @@ public final class TextDetector {
         }
     }
 
-    /** What was said counts. Of UTF-16 and UTF-32 the order of the bytes is still to be found. */
+    /** The configured charset wins. For UTF-16 and UTF-32, the byte order is still detected. */
     private static CharsetDetector.Found asSaid(
             InputFile file, Charset said, CharsetDetector.Found found, byte[] head) {
         String name = said.name();

@@ -8,10 +8,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How the bytes of one text file are read. What reads them takes this as it is. Immutable.
+ * The encoding of one text file, which its readers use unchanged. Immutable.
  *
  * @param charsetName the charset's canonical name
- * @param markBytes how long the byte order mark is that the file begins with; 0 if it has none, or it is text
+ * @param markBytes the length of the file's byte order mark; 0 if it has none, or it is read as text
  * @param lineEnding where lines end
  * @param isConverted whether the bytes become UTF-8 before anything looks for lines and fields in them
  * @param isDocument whether it is a JSON document, whose objects become lines
@@ -27,7 +27,7 @@ public record TextDialect(
         return new TextDialect(charset.name(), markBytes, lineEnding, !TextCharsets.hasAsciiLines(charset), false);
     }
 
-    /** The same for a stretch of a file that is not its beginning. */
+    /** Returns the dialect for a range that does not start at the beginning of the file. */
     public TextDialect insideOfFile() {
         return new TextDialect(charsetName, 0, lineEnding, isConverted, isDocument);
     }
@@ -36,7 +36,10 @@ public record TextDialect(
         return new TextDialect(charsetName, markBytes, changed, isConverted, isDocument);
     }
 
-    /** The same with what the first bytes of a file show of its lines: they end at carriage returns where there is nothing else. */
+    /**
+     * Returns the dialect with the line ending that the first bytes indicate: carriage returns only if there is no
+     * other.
+     */
     TextDialect withLineEndingOf(byte[] head) {
         byte[] text = asUtf8(head);
         int firstReturn = ByteSearch.find((byte) '\r', text, 0, text.length);
@@ -57,23 +60,23 @@ public record TextDialect(
         return Charset.forName(charsetName);
     }
 
-    /** The first bytes of a file as {@link TextPiece#open} gives them: those of a converted file as UTF-8, without the mark. */
+    /**
+     * Returns the first bytes of a file as {@link TextPiece#open} returns them: those of a converted file as UTF-8,
+     * without the mark.
+     */
     public byte[] asUtf8(byte[] head) {
         return isConverted
                 ? new String(head, markBytes, head.length - markBytes, charset()).getBytes(StandardCharsets.UTF_8)
                 : head;
     }
 
-    /** Whether a file in it can be cut; packed ones can where their format allows it. */
+    /** Returns whether a file in this dialect is splittable; a compressed one only if its format allows it. */
     boolean canBeCut(InputFile file) {
         int unit = unitBytes();
         return file.isPacked() ? unit == 1 && file.hasParts() : unit > 0;
     }
 
-    /**
-     * How many bytes each character takes, or a multiple of it, so that the file can be cut between characters; 0 if that can't
-     * be said.
-     */
+    /** Returns the size of a code unit, so that the file can be split between characters; 0 if it is unknown. */
     int unitBytes() {
         if (isDocument) {
             return 0;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The lines of text files. What is read is fixed when the source is made: files that come later are not seen, and a file
- * that is changed in between fails the task that reads it. Counts the lines, and their bytes with line ends (unpacked for
- * packed files), that a task read.
+ * The lines of text files. The input is fixed when the source is created: files that are added later are not seen, and
+ * a file that is changed in between fails the task that reads it. Counts the lines, and their bytes with line ends
+ * (after decompression), that a task read.
  *
  * <p>Immutable. The splits stay at the driver: they travel one by one, with the tasks.
  */
@@ -36,19 +36,19 @@ public final class TextFileSource implements FileSource<String> {
     }
 
     /**
-     * Lists an input, finds out what its files are, and plans its splits.
+     * Lists an input, detects the formats of its files, and plans its splits.
      *
      * @param input a file; a directory, which stands for its files except those whose names start with {@code _} or
-     *     {@code .}; a pattern with <code>* ? [a-z] {one,two}</code>; or several of these with commas between them. Packed
-     *     files are unpacked, and cut where their format allows it.
-     * @throws io.evenkeel.error.EngineException naming the path: {@code INPUT_NOT_FOUND} also for a pattern that nothing
-     *     matches and a directory without files, {@code INPUT_UNREADABLE}, or {@code INVALID_ARGUMENT}
+     *     {@code .}; a pattern with <code>* ? [a-z] {one,two}</code>; or a comma-separated list of these. Compressed
+     *     files are decompressed, and split where their format allows it.
+     * @throws io.evenkeel.error.EngineException naming the path: {@code INPUT_NOT_FOUND} also for a pattern that
+     *     nothing matches and a directory without files, {@code INPUT_UNREADABLE}, or {@code INVALID_ARGUMENT}
      */
     public static TextFileSource of(String input, TextOptions options) {
         return of(input, options, BUFFER_BYTES);
     }
 
-    /** The same with a read buffer of another size. */
+    /** Returns the source with the given read buffer size. */
     static TextFileSource of(String input, TextOptions options, int bufferBytes) {
         return new TextFileSource(input, options, bufferBytes);
     }

@@ -14,11 +14,11 @@ import java.nio.charset.Charset;
  * Rows as text, one line each: their {@code toString}; a newline inside makes two lines. Immutable.
  *
  * @param charsetName UTF-8, ISO-8859-1 or US-ASCII
- * @param malformed what happens to characters that the charset has no bytes for
+ * @param malformed the handling of unmappable characters
  */
 public record TextFormat<T>(String charsetName, Malformed malformed) implements RowFormat<T> {
 
-    /** Refuses charsets that can't be written. */
+    /** Rejects charsets that can't be written. */
     public TextFormat {
         TextCharsets.requireWritable(Charset.forName(charsetName));
     }

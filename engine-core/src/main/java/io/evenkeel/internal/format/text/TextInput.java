@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The files of an input of lines, what was found out of them, and how they are dealt out. Immutable. */
+/** The files of a line-based input, with their detected formats and their splits. Immutable. */
 public final class TextInput {
 
     private final String findings;
@@ -23,21 +23,21 @@ public final class TextInput {
     }
 
     /**
-     * Lists an input, finds out what its files are, and cuts them.
+     * Lists an input, detects the formats of its files, and splits them.
      *
-     * @param source what reads it, for messages
+     * @param source the reader's name, for messages
      * @throws io.evenkeel.error.EngineException naming the path
      */
     public static TextInput of(String source, String input, TextOptions options) {
         return of(source, PrunedFiles.of(input, Optional.empty()), options);
     }
 
-    /** The same of files that were listed. */
+    /** Returns the input for files that were already listed. */
     public static TextInput of(String source, PrunedFiles input, TextOptions options) {
         return of(source, input, options, (file, head) -> file);
     }
 
-    /** The same for who reads objects of JSON. */
+    /** Returns the input for a reader of JSON objects. */
     public static TextInput ofObjects(String source, PrunedFiles input, TextOptions options) {
         return of(source, input, options, DetectedText::ofObjects);
     }
@@ -76,7 +76,7 @@ public final class TextInput {
         return Objects.requireNonNull(dialects.get(piece.file().name()));
     }
 
-    /** Cuts lie between characters. */
+    /** Aligns a piece's boundaries to code units. */
     private static TextPiece aligned(FilePiece piece, TextDialect dialect) {
         int unit = Math.max(1, dialect.unitBytes());
         long start = (piece.start() + unit - 1) / unit * unit;
@@ -84,7 +84,7 @@ public final class TextInput {
         return new TextPiece(piece.part(Math.min(start, end), end), dialect);
     }
 
-    /** What was found out, in one line. */
+    /** Returns the detection results, in one line. */
     public String findings() {
         return findings;
     }
@@ -93,7 +93,10 @@ public final class TextInput {
         return splits;
     }
 
-    /** How far the places of each split's lines reach; empty if pieces of a file don't know where in the whole they are. */
+    /**
+     * Returns the extent of the line positions in each split; empty if some pieces don't know their offset in the whole
+     * text.
+     */
     public static Optional<long[]> places(DriverSplits<TextSplit> splits) {
         boolean areLost =
                 splits.all().stream().flatMap(split -> split.pieces().stream()).anyMatch(TextPiece::losesPlaces);

@@ -12,14 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one text input is read, as far as somebody said it; what is null is found out of each file. Immutable.
+ * The explicit options of one text input; those that are null are detected for each file. Immutable.
  *
- * @param packing how the files are packed
+ * @param packing the files' compression
  * @param charsetName the charset's canonical name
- * @param malformed what happens to bytes that are no text
+ * @param malformed the handling of malformed bytes
  * @param lineEnding where a line ends
  * @param minPartitions how many partitions are wanted at least; small inputs and compressed files give fewer
- * @param minSplitBytes files are not cut into pieces smaller than this
+ * @param minSplitBytes files are not split into pieces smaller than this
  * @param maxSplitBytes how much one partition reads at most
  * @param maxLineBytes a longer line fails the job
  */
@@ -34,7 +34,7 @@ public record TextOptions(
         int maxLineBytes)
         implements Serializable {
 
-    /** Refuses what can't be: bytes that are kept though they must be converted, sizes below 1. */
+    /** Rejects invalid options: preserving malformed bytes in a charset that is transcoded, and sizes below 1. */
     public TextOptions {
         if (malformed == Malformed.KEEP
                 && charsetName != null
@@ -52,12 +52,12 @@ public record TextOptions(
         }
     }
 
-    /** Nothing said, and the rest as set, for lines. */
+    /** Returns the options for lines, from the settings alone. */
     public static TextOptions of(TextSettings settings, int minPartitions) {
         return of(settings.malformed(), settings, minPartitions);
     }
 
-    /** The same for rows with fields. */
+    /** Returns the options for rows with fields, from the settings alone. */
     public static TextOptions ofFields(TextSettings settings, int minPartitions) {
         return of(settings.malformedFields(), settings, minPartitions);
     }
@@ -74,7 +74,7 @@ public record TextOptions(
                 Math.toIntExact(settings.maxLineLength().bytes()));
     }
 
-    /** The charset that was said. */
+    /** Returns the configured charset. */
     public Optional<Charset> charset() {
         return Optional.ofNullable(charsetName).map(Charset::forName);
     }
@@ -111,7 +111,7 @@ public record TextOptions(
                 packing, charsetName, malformed, lineEnding, changed, minSplitBytes, maxSplitBytes, maxLineBytes);
     }
 
-    /** Pieces of at least and at most so much; the smaller bound gives way. */
+    /** Sets the minimum and maximum split size; the maximum wins a conflict. */
     public TextOptions withSplitSizes(ByteSize min, ByteSize max) {
         return new TextOptions(
                 packing, charsetName, malformed, lineEnding, minPartitions, min.bytes(), max.bytes(), maxLineBytes);

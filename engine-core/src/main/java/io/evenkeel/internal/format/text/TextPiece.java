@@ -6,33 +6,33 @@ import io.evenkeel.internal.format.file.FilePiece;
 import java.io.IOException;
 import java.io.Serializable;
 
-/** A stretch of a text file with how it is read. Immutable. */
+/** A range of a text file, with its dialect. Immutable. */
 public record TextPiece(FilePiece piece, TextDialect dialect) implements Serializable {
 
-    /** How many bytes come of a packed one, at most. */
+    /** The maximum number of bytes that one compressed byte expands to. */
     private static final int MOST_UNPACKED = 1 << 20;
 
-    /** Whether places in the stored file are places in the text, too. */
+    /** Returns whether offsets in the stored file are also offsets in the text. */
     public boolean isPlaced() {
         return !piece.isPacked() && !dialect.isConverted();
     }
 
     /**
-     * How far the places of its rows reach, which are those of bytes; where these are unpacked or converted, nobody counts them
-     * before they are read.
+     * Returns the extent of its row positions, which are byte offsets. It is an upper bound if the bytes are
+     * decompressed or transcoded, because their number is unknown until they are read.
      */
     public long places() {
         return isPlaced() ? piece.length() : piece.length() * MOST_UNPACKED;
     }
 
-    /** Whether it may be cut into pieces that don't know where in the whole text they are. */
+    /** Returns whether it may be split into pieces that don't know their offset in the whole text. */
     boolean losesPlaces() {
         return !isPlaced() && dialect.canBeCut(piece.file());
     }
 
     /**
-     * The text as bytes in which an LF is a line feed and nothing else: from a position on if it {@link #isPlaced}, else from
-     * the beginning of the piece on. The caller closes them.
+     * Returns the text as bytes in which an LF is a line feed and nothing else: from a position on if it
+     * {@link #isPlaced}, else from the beginning of the piece on. The caller closes them.
      *
      * @param bufferBytes how much is read at a time
      */

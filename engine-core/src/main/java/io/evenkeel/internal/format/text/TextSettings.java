@@ -7,12 +7,12 @@ import io.evenkeel.internal.config.Setting;
 import io.evenkeel.text.Malformed;
 
 /**
- * How text files are read when the program does not say otherwise. Immutable.
+ * The defaults for reading text files. Immutable.
  *
- * @param malformed what happens to bytes that are no text, and to characters that a charset has no bytes for
+ * @param malformed the handling of malformed bytes and unmappable characters
  * @param malformedFields the same for the fields of rows, which may be keys
  * @param maxLineLength a longer line fails the job
- * @param minSplitSize files are not cut into pieces smaller than this
+ * @param minSplitSize files are not split into pieces smaller than this
  * @param maxSplitSize how much of the input one partition reads at most
  */
 public record TextSettings(

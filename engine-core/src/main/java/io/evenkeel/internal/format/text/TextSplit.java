@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.text;
 import java.io.Serializable;
 import java.util.List;
 
-/** What one partition of text reads, one piece after the other. Immutable. */
+/** The pieces of text that one partition reads, in order. Immutable. */
 public record TextSplit(List<TextPiece> pieces) implements Serializable {
 
     /** Copies the pieces. */

@@ -193,7 +193,7 @@ public record TimeFormats(
         return zone == null ? ZoneOffset.UTC : zone;
     }
 
-    /** The digits of a second that a unit counts. */
+    /** Returns the digits of a second that a unit counts. */
     private static int digits(ChronoUnit unit) {
         return unit == ChronoUnit.SECONDS
                 ? 0

@@ -136,8 +136,9 @@ public final class TypeInference {
     }
 
     /**
-     * Returns whether a string may be read as a type that nobody declared. This is stricter than the readers are for a declared
-     * type, because no information may be lost: {@code 007} is no integer, {@code 1} is no boolean, and a double has all digits.
+     * Returns whether a string may be read as an inferred type. This is stricter than the readers are for a declared
+     * type, because no information may be lost: {@code 007} is no integer, {@code 1} is no boolean, and a double has
+     * all digits.
      */
     public static boolean admits(Class<?> type, String padded, ValueSpelling spelling) {
         if (type == String.class) {

@@ -51,7 +51,7 @@ final class TypedComparisons {
                 new ConditionNode.Compared(compared.column(), compared.comparison(), constant), type);
     }
 
-    /** Compares with a constant that lies between two values of the type, given the greater one. */
+    /** Compares with a constant that is between two values of the type, given the greater one. */
     private static ConditionNode withNext(ConditionNode.Compared compared, Object next, Class<?> type) {
         String column = compared.column();
         return new ConditionNode.Typed(

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.format.text;
 
-/** A text that can be read in two ways; the message says them and what settles it. */
+/** An ambiguous string; the message names both readings and how to resolve it. */
 public final class UnclearValueException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -8,15 +8,15 @@ public final class UnclearValueException extends Exception {
     private final String readings;
 
     /**
-     * @param readings the two ways
-     * @param advice what settles it
+     * @param readings the two readings
+     * @param advice how to resolve the ambiguity
      */
     UnclearValueException(String readings, String advice) {
         super(readings + "; " + advice, null, false, false);
         this.readings = readings;
     }
 
-    /** The two ways, for readers that have nothing to settle it. */
+    /** Returns the two readings, for readers that have no option to resolve it. */
     public String readings() {
         return readings;
     }

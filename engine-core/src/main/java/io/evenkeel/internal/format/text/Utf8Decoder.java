@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * UTF-8. The JDK decodes all but short lines of Latin-1; only a line in which it put U+FFFD is looked at again, since that character may as well have
- * been in the text. Confined to the task's thread.
+ * UTF-8. The JDK decodes all but short lines of Latin-1; only a line in which it put U+FFFD is checked again, since
+ * that character may as well have been in the text. Confined to the task's thread.
  */
 final class Utf8Decoder implements LineDecoder {
 
@@ -34,7 +34,10 @@ final class Utf8Decoder implements LineDecoder {
         return characters < 0 ? decodeAny(bytes, offset, length) : new String(narrow, 0, 0, characters);
     }
 
-    /** Makes a byte of each character, by whole words up to the next one that has two; -1 if there is any beyond Latin-1. */
+    /**
+     * Narrows each character to one byte, a word at a time up to the next two-byte character; returns -1 if any is
+     * beyond Latin-1.
+     */
     private int narrow(byte[] bytes, int start, int end) {
         int to = 0;
         int at = start;
@@ -90,8 +93,9 @@ final class Utf8Decoder implements LineDecoder {
     }
 
     /**
-     * Whether bytes look like text of another charset, rather than like UTF-8 of which a few bytes are broken: more of them are in no
-     * valid sequence than there are sequences of more than one byte, which other charsets have by chance.
+     * Returns whether bytes look like text of another charset, rather than like UTF-8 of which a few bytes are corrupt:
+     * more of them are in no valid sequence than there are sequences of more than one byte, which other charsets have
+     * by chance.
      */
     static boolean isOfOtherCharset(byte[] bytes, int from, int end) {
         int characters = 0;

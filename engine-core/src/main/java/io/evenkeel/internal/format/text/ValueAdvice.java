@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What to do about texts that are no values of their column, where these show what they are. Stateless. */
+/** Advice on invalid strings whose form suggests a cause. Stateless. */
 public final class ValueAdvice {
 
     private static final Set<String> NOTHING = Set.of("na", "n/a", "#n/a", "null", "none", "nil", "-");
@@ -17,7 +17,7 @@ public final class ValueAdvice {
 
     private ValueAdvice() {}
 
-    /** Advice for a text that is no value of a type, to stand behind what is wrong; empty if there is none. */
+    /** Returns advice on an invalid string, to append to the error message; empty if there is none. */
     public static String of(Class<?> type, String text) {
         String value = text.strip();
         if (NOTHING.contains(value.toLowerCase(Locale.ROOT))) {

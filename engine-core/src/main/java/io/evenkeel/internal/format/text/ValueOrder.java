@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** How values of columns lie to those that conditions name. Stateless. */
+/** Compares column values with the constants of predicates. Stateless. */
 public final class ValueOrder {
 
     private ValueOrder() {}
 
     /**
-     * What a value of a condition is compared as with those of a column.
+     * Returns a predicate's constant in the form in which it is compared with a column's values.
      *
      * @param type of the column's values
      * @throws EngineException if they can't be compared
@@ -56,24 +56,29 @@ public final class ValueOrder {
         return parsed(given, type, column);
     }
 
-    /** Whether the values of a class are points in time, which compare equal whatever their offsets or zones. */
+    /**
+     * Returns whether the values of a class are points in time, which compare equal whatever their offsets or zones.
+     */
     static boolean isInstant(Class<?> type) {
         return type == Instant.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 
-    /** Whether the values of a class are compared by their names, which are what files store. */
+    /** Returns whether the values of a class are compared by their names, which are what files store. */
     public static boolean isComparedAsString(Class<?> type) {
         return type.isEnum() || type == Character.class;
     }
 
-    /** Enum constants and characters as strings, and other values as they are. */
+    /** Returns enum constants and characters as strings, and other values as they are. */
     static Object withNames(Object value) {
         return value instanceof Enum<?> constant
                 ? constant.name()
                 : value instanceof Character ? value.toString() : value;
     }
 
-    /** A stored value as a class that it is read as, where that changes how it compares; null if it is no such value. */
+    /**
+     * Returns a stored value as a class that it is read as, where that changes how it compares; null if it is no such
+     * value.
+     */
     public static @Nullable Object converted(Object value, Class<?> type) {
         if (type == Double.class && value instanceof Number number && !(value instanceof Double)) {
             return number.doubleValue();
@@ -106,14 +111,14 @@ public final class ValueOrder {
                         + (constant instanceof String ? "; use a constant of the column's type" : ""));
     }
 
-    /** Reads a text as a value of a class; empty if it is none. */
+    /** Parses a string as a value of a class; empty if it is invalid. */
     @FunctionalInterface
     public interface TextReading {
 
-        /** As programs write values that no person types. */
+        /** The default notation, which programs write. */
         TextReading USUAL = of(ValueSpelling.USUAL);
 
-        /** Reads in a spelling; an ambiguous text is no value. */
+        /** Returns the parser for a notation; an ambiguous string is invalid. */
         static TextReading of(ValueSpelling spelling) {
             return (type, text) -> {
                 try {
@@ -124,14 +129,14 @@ public final class ValueOrder {
             };
         }
 
-        /** The value. */
+        /** Returns the value. */
         Optional<Object> read(Class<?> type, String text);
     }
 
     /**
-     * A value that a file or its path has, as what it is compared with: a text as the value that it says.
+     * Returns a value of a file or its path in the type that it is compared with; a string is parsed.
      *
-     * @throws EngineException if it can't be that
+     * @throws EngineException if it can't be converted
      */
     static Object stored(Object value, Object other, String column, TextReading reading) {
         if (!(value instanceof String text)) {
@@ -151,7 +156,7 @@ public final class ValueOrder {
                                 + other.getClass().getSimpleName() + ")"));
     }
 
-    /** On which side of another value one lies, as {@link Values} has it. */
+    /** Returns how one value compares with another, as a constant of {@link Values}. */
     static int side(Object value, Object compared) {
         Object other = withNames(compared);
         if (isNaN(value) || isNaN(other)) {

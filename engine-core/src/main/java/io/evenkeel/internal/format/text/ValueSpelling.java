@@ -13,17 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How people and their programs write numbers and dates in a column. Immutable.
+ * The notation of numbers and dates in a column. Immutable.
  *
  * @param decimalMark before the decimals of numbers
  * @param order the order of day and month in dates such as 1/2/2026
- * @param currency the sign that may stand beside numbers; empty if none may, since amounts of two currencies are no numbers of one
+ * @param currency the sign that may accompany numbers; empty if none may, since amounts of two currencies can't be
+ *     mixed
  * @param times the patterns, epoch unit and time zone that were set
  */
 public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String currency, TimeFormats times)
         implements Serializable {
 
-    /** As other programs write them. */
+    /** The default notation, which programs write. */
     public static final ValueSpelling USUAL = new ValueSpelling(DecimalMark.USUAL, DateOrder.of(null), "");
 
     private static final Set<String> TRUE = Set.of("t", "yes", "y", "1", "on", "wahr", "ja", "vrai", "oui");
@@ -38,16 +39,16 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         return new ValueSpelling(decimalMark, order, currency, changed);
     }
 
-    /** Whether texts of a type are read as Java writes them first, and {@link #parse} tells of the others. */
+    /** Returns whether strings of a type are first parsed in Java's notation, with {@link #parse} as the fallback. */
     public boolean isUsual(Class<?> type) {
         return isNumber(type) ? decimalMark.readsPoint() : times.patternOf(type) == null;
     }
 
     /**
-     * The value that a text is, if it is one, written as people and their programs do.
+     * Parses a string in this notation; returns empty if it is invalid.
      *
      * @param known the type of the class
-     * @throws UnclearValueException if it can be two
+     * @throws UnclearValueException if it is ambiguous
      */
     public Optional<Object> parse(Class<?> type, FieldType known, String text) throws UnclearValueException {
         if (!isNumber(type)) {
@@ -63,9 +64,9 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
     }
 
     /**
-     * The value of a class that a string is, in Java's notation or this one; empty if it is none.
+     * Parses a string as a class, in Java's notation or this one; returns empty if it is invalid.
      *
-     * @throws UnclearValueException if it can be two
+     * @throws UnclearValueException if it is ambiguous
      */
     public Optional<Object> read(Class<?> type, String text) throws UnclearValueException {
         Optional<FieldType> known = FieldType.of(type);
@@ -86,7 +87,7 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
                 : DateText.dateAndTime(text, order).flatMap(local -> times.as(type, LocalDateTime.parse(local)));
     }
 
-    /** Says why a text is no value of a class, and what may help. */
+    /** Returns why a string is not a value of a class, and what may help. */
     public String problem(Class<?> type, FieldType known, String text) {
         TimePattern pattern = times.patternOf(type);
         return pattern != null
@@ -95,7 +96,7 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
                 : "it is not a valid " + known.title() + ValueAdvice.of(type, text);
     }
 
-    /** Where a whole number is wanted, one that can be read in two ways may be whole in one of them only. */
+    /** If an integer is expected, an ambiguous number may be an integer in only one of its readings. */
     private Optional<Object> number(FieldType known, String text) throws UnclearValueException {
         try {
             return NumberText.plain(text, decimalMark).flatMap(known::parse);
@@ -138,7 +139,7 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         return type == LocalDate.class || TimeFormats.isTimestamp(type);
     }
 
-    /** Whether a class is one of numbers. */
+    /** Returns whether a class is numeric. */
     public static boolean isNumber(Class<?> type) {
         return Number.class.isAssignableFrom(type)
                 || (type.isPrimitive() && type != boolean.class && type != char.class);
@@ -177,9 +178,9 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
     }
 
     /**
-     * A number as Java and JSON write it; the text itself if it is none.
+     * Returns a number in the notation of Java and JSON; the string itself if it is not a number.
      *
-     * @throws UnclearValueException if it can be two
+     * @throws UnclearValueException if it is ambiguous
      */
     public String plainNumber(String text) throws UnclearValueException {
         boolean isPlain = hasNoMark(text) || decimalMark.readsPoint();

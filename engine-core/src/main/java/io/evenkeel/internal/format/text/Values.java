@@ -10,16 +10,16 @@ import java.util.IdentityHashMap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of the values that a column has in some rows, or has in one. */
+/** The known values of a column, in one row or in several. */
 public sealed interface Values permits Values.Range, Values.Stored, RowPredicate.Nested, RowPredicate.Lenient {
 
-    /** How a value lies to another one. */
+    /** The results of comparing one value with another. */
     int BELOW = 1;
 
     int EQUAL = 2;
     int ABOVE = 4;
 
-    /** What has no order to anything. */
+    /** Unordered, like NaN. */
     int APART = 8;
 
     int NULL = 16;
@@ -27,22 +27,22 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
     /** Nothing is known. */
     Values ANY = new Range(null, null, true, true);
 
-    /** There are none. */
+    /** There are only nulls. */
     Values NONE = new Range(null, null, true, false);
 
-    /** How the values may lie to another one: a bit for each way. */
+    /** Returns a bit for each possible result of comparing the values with another one. */
     int sides(Object other);
 
-    /** Whether there may be nulls. */
+    /** Returns whether there may be nulls. */
     boolean mayBeNull();
 
-    /** Whether there may be values. */
+    /** Returns whether there may be non-null values. */
     boolean mayBeThere();
 
-    /** The same values as rows have them that read the column as a class. */
+    /** Returns the values as they are when the column is read as a class. */
     Values as(Class<?> type);
 
-    /** The value of one row. */
+    /** Returns the value of one row. */
     static Values of(@Nullable Object value) {
         return value == null ? NONE : new Range(value, value, false, true);
     }
@@ -87,7 +87,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
             if (from == APART || to == APART || isWrong) {
                 return sides | BELOW | EQUAL | ABOVE | APART;
             }
-            // What is known of floating-point numbers does not count NaN.
+            // The bounds of floating-point numbers exclude NaN.
             return sides
                     | APART
                     | (from == BELOW ? BELOW : 0)
@@ -97,7 +97,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
     }
 
     /**
-     * One value as it stands in a file or in its path: a text is compared as the value that it says. Confined to one thread.
+     * One value as stored in a file or in its path: a string is compared as its parsed value. Confined to one thread.
      */
     final class Stored implements Values {
 
@@ -116,7 +116,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
         /**
          * A value of a column.
          *
-         * @param reading of texts
+         * @param reading the parser of strings
          */
         public Stored(String column, @Nullable Object value, ValueOrder.TextReading reading) {
             this.column = column;

@@ -19,8 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Files as rows: what a file is called, and all its text, whose charset is found out as that of lines. Immutable; the splits
- * stay at the driver.
+ * Files as rows: a file's name and its whole text, whose charset is detected as for lines. Immutable; the splits stay
+ * at the driver.
  */
 public final class WholeTextSource implements FileSource<Pair<String, String>> {
 
@@ -28,10 +28,10 @@ public final class WholeTextSource implements FileSource<Pair<String, String>> {
     private final Malformed malformed;
 
     /**
-     * The texts of files.
+     * Creates a source of whole text files.
      *
-     * @param bytes gives them unpacked
-     * @param malformed what happens to bytes that are no text
+     * @param bytes the source of their decompressed bytes
+     * @param malformed the handling of malformed bytes
      */
     public WholeTextSource(WholeFileSource bytes, Malformed malformed) {
         this.bytes = bytes;
