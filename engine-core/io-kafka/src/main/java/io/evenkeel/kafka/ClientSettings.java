@@ -20,33 +20,33 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * What a program says of its connection to Kafka, in Kafka's own settings. Values may be secret: nothing here shows them. Immutable;
- * travels with the tasks.
+ * A program's Kafka client settings. Values may be secret, so this class never prints them. Immutable; travels with the
+ * tasks.
  */
 final class ClientSettings implements Serializable {
 
     private static final long serialVersionUID = 1;
 
-    /** How much a consumer asks of a partition at a time, unless said: 1 MB, Kafka's default, is many requests a second. */
+    /** The default fetch size per partition: Kafka's default of 1 MB causes many requests a second. */
     private static final int PARTITION_FETCH_BYTES = 8 << 20;
 
-    /** How long a broker may wait for more records before it answers, unless said: there are no more to come where reading ends. */
+    /** The default time that a broker may wait for more records: none will arrive at the end of a batch read. */
     private static final int FETCH_WAIT_MILLIS = 20;
 
-    /** How many records a call gives, unless said; 500, Kafka's default, is for programs that must answer soon. */
+    /** The default number of records per poll; Kafka's default of 500 is for latency-sensitive programs. */
     private static final int RECORDS_A_CALL = 10_000;
 
-    /** How long a producer waits before it asks again, unless said. It always does so once before its first transaction. */
+    /** The producer's default retry backoff. It always backs off once before its first transaction. */
     private static final int FIRST_PAUSE_MILLIS = 10;
 
     private static final String FORMATS =
             "pass the deserializer to the reader: values(session, KafkaFormat.of(MyDeserializer::new))";
 
     /**
-     * Settings that would change what is read or written once, or be passed over.
+     * A setting that the engine controls, because it would break exactly-once reads or writes, or be ignored.
      *
-     * @param value the one that holds always; empty if there is none
-     * @param instead what to do in place of another one
+     * @param value the fixed value; empty if there is none
+     * @param instead the advice for a program that sets another value
      */
     private record Ours(String value, String instead) {}
 
@@ -105,7 +105,7 @@ final class ClientSettings implements Serializable {
         return Optional.ofNullable(said.get(name));
     }
 
-    /** The brokers that are asked first, for messages. */
+    /** Returns the bootstrap servers, for messages. */
     String servers() {
         return find(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
                 .filter(servers -> !servers.isBlank())
@@ -114,7 +114,7 @@ final class ClientSettings implements Serializable {
                         "no Kafka broker is set: name one or more with bootstrap(\"host:9092\")"));
     }
 
-    /** All as Kafka's classes take them. */
+    /** Returns all settings in the form that Kafka's classes accept. */
     Map<String, Object> plain() {
         return new HashMap<>(said);
     }
@@ -124,7 +124,7 @@ final class ClientSettings implements Serializable {
         return KafkaFailures.connecting(this, () -> Admin.create(plain()));
     }
 
-    /** A consumer that belongs to no group, commits nothing, and begins nowhere by itself. */
+    /** Returns a consumer that has no group, commits nothing, and never resets its offset. */
     Consumer<byte[], byte[]> consumer(IsolationLevel isolation) {
         servers();
         Map<String, Object> all = plain();
@@ -139,7 +139,7 @@ final class ClientSettings implements Serializable {
                 this, () -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** A producer whose records are there once. */
+    /** Returns an idempotent producer. */
     Producer<byte[], byte[]> producer(Map<String, Object> own) {
         servers();
         Map<String, Object> all = plain();

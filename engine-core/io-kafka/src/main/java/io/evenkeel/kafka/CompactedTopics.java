@@ -8,7 +8,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** Finds out whether compaction may remove records from the ranges that a job reads. Stateless. */
+/** Determines whether compaction may remove records from the ranges that a job reads. Stateless. */
 final class CompactedTopics {
 
     private CompactedTopics() {}

@@ -14,8 +14,8 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 
 /**
- * Reads by a deserializer of Kafka's kind, and owns it. Whatever it throws is about the bytes, as for Kafka's own consumer, unless it
- * says that it could not ask somebody, such as a schema registry: then no row is bad. Confined to the task's thread.
+ * Reads with a Kafka deserializer, and owns it. As in Kafka's own consumer, an exception means bad bytes, unless it
+ * reports an unreachable service, such as a schema registry: that is not a bad row. Confined to the task's thread.
  */
 record DeserializedReading<T>(Deserializer<? extends T> deserializer) implements KafkaFormat.Reading<T> {
 

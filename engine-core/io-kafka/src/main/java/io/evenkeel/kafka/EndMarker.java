@@ -18,8 +18,8 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
- * Tells a partition how a transaction ended, as its coordinator does. Kafka's client can only abort one in this way, so this goes
- * through classes that it keeps for itself: where another version of it is used, writing may fail. Confined to one thread.
+ * Writes a transaction's end marker to a partition, as its coordinator does. Kafka's client can only abort one in this
+ * way, so this uses its internal classes, and may fail with another client version. Confined to one thread.
  */
 final class EndMarker extends AbortTransactionHandler {
 
@@ -38,11 +38,11 @@ final class EndMarker extends AbortTransactionHandler {
     }
 
     /**
-     * Returns when the partition knows.
+     * Writes the marker, and waits until the partition has it.
      *
      * @param producer whose transaction is open there
-     * @param last what the coordinator says of it
-     * @return why it does not
+     * @param last the coordinator's description of it
+     * @return the failure, if any
      */
     static Optional<Throwable> write(
             Admin admin,

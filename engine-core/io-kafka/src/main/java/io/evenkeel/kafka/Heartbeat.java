@@ -48,14 +48,15 @@ final class Heartbeat implements AutoCloseable {
         return transactionalId + "/heartbeat";
     }
 
-    /** Whether the id has an open transaction whose writer is alive. Returns at once if none is open. */
+    /** Returns whether the id has an open transaction whose writer is alive. Returns at once if none is open. */
     static boolean isWriting(Admin admin, String transactionalId) {
         return isBeating(admin, transactionalId, Set.of(TransactionState.ONGOING));
     }
 
     /**
-     * Whether the id has a live writer, which may still be computing its first message: the coordinator learns of a transaction
-     * only with that. Takes seconds for a writer that ended before it, so it is meant for further attempts of a task.
+     * Returns whether the id has a live writer, which may still be computing its first message: the coordinator learns
+     * of a transaction only with that. Takes seconds for a writer that ended before it, so it is meant for further
+     * attempts of a task.
      */
     static boolean isAlive(Admin admin, String transactionalId) {
         return lastBeat(admin, transactionalId).isPresent()

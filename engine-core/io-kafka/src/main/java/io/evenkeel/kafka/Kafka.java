@@ -3,7 +3,7 @@ package io.evenkeel.kafka;
 import java.util.List;
 
 /**
- * Topics of Kafka as datasets. Stateless.
+ * Kafka topics as datasets. Stateless.
  *
  * <pre>{@code
  * record Order(long id, String country, BigDecimal amount) {}
@@ -21,17 +21,20 @@ public final class Kafka {
 
     private Kafka() {}
 
-    /** A topic; says then how it is read. */
+    /** Returns a reader of a topic. */
     public static KafkaReader topic(String name) {
         return topics(name);
     }
 
-    /** Several topics, read as one. */
+    /** Returns a reader of several topics, which are read as one. */
     public static KafkaReader topics(String... names) {
         return new KafkaReader(new TopicSelection.Named(List.of(names)));
     }
 
-    /** All topics whose whole names a regular expression matches, except Kafka's own, and those that keep how far runs have read. */
+    /**
+     * Returns a reader of all topics whose whole names match a regular expression, except Kafka's internal topics and
+     * the engine's position topics.
+     */
     public static KafkaReader topicsLike(String pattern) {
         return new KafkaReader(TopicSelection.Matching.of(pattern));
     }

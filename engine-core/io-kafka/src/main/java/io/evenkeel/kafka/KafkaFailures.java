@@ -23,18 +23,18 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** What a failure of Kafka's client means. Stateless. */
+/** Translates failures of Kafka's client. Stateless. */
 final class KafkaFailures {
 
     private KafkaFailures() {}
 
-    /** Something that asks Kafka. */
+    /** A request to Kafka. */
     @FunctionalInterface
     interface Call<T> {
         T run() throws InterruptedException, ExecutionException;
     }
 
-    /** Makes a client; its settings may be wrong. */
+    /** Creates a client, and reports invalid settings. */
     static <T> T connecting(ClientSettings settings, Supplier<T> client) {
         try {
             return client.get();
@@ -63,7 +63,10 @@ final class KafkaFailures {
                 .anyMatch(frame -> frame.getClassName().startsWith("org.apache.kafka.common.security.Jaas"));
     }
 
-    /** The two innermost causes, such as "Failed to load SSL keystore" and the missing file. Outer ones only name the client. */
+    /**
+     * Returns the two innermost causes, such as "Failed to load SSL keystore" and the missing file. Outer ones only
+     * name the client.
+     */
     private static String reasons(List<Throwable> causes) {
         int first = Math.max(causes.size() - 2, Math.min(1, causes.size() - 1));
         return causes.subList(first, causes.size()).stream()
@@ -71,7 +74,9 @@ final class KafkaFailures {
                 .collect(Collectors.joining("; caused by "));
     }
 
-    /** The result of an optional request: empty if the brokers reject it. No answer at all is still a failure. */
+    /**
+     * Returns the result of an optional request: empty if the brokers reject it. No answer at all is still a failure.
+     */
     static <T> Optional<T> ifAvailable(String what, KafkaFuture<T> future) {
         return asking(what, () -> {
             try {
@@ -93,12 +98,12 @@ final class KafkaFailures {
         });
     }
 
-    /** What a future gives, or why it gives nothing. */
+    /** Returns a future's result, or throws its translated failure. */
     static <T> T get(String what, KafkaFuture<T> future) {
         return asking(what, future::get);
     }
 
-    /** The answer to a question, or why there is none. */
+    /** Returns a request's result, or throws its translated failure. */
     static <T> T asking(String what, Call<T> call) {
         try {
             return call.run();
@@ -112,7 +117,9 @@ final class KafkaFailures {
         }
     }
 
-    /** A failure that names what was done. Another attempt may end better, unless the program or its rights are at fault. */
+    /**
+     * Returns a failure that names the operation. It is retryable unless the program or its permissions are at fault.
+     */
     static EngineException of(String what, Throwable cause) {
         if (cause instanceof EngineException known) {
             return known;
@@ -125,7 +132,7 @@ final class KafkaFailures {
             advice = "; a Kafka administrator can grant the permission with kafka-acls.sh --add";
         }
         List<Throwable> causes = Thrown.causes(cause);
-        String reason = Thrown.textOf(causes.get(causes.size() - 1)); // What is around it says that the client gave up.
+        String reason = Thrown.textOf(causes.get(causes.size() - 1)); // The outer exceptions only report that the client gave up.
         String before = advice.isEmpty() || !reason.endsWith(".") ? reason : reason.substring(0, reason.length() - 1);
         return new EngineException(codeOf(cause), what + " failed: " + before + advice, cause);
     }

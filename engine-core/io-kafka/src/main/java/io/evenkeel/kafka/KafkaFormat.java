@@ -16,9 +16,9 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 
 /**
- * What the bytes of a key or a value mean. Immutable.
+ * The format of a message's key or value. Immutable.
  *
- * @param <T> what they are read as
+ * @param <T> the type that it is read as
  */
 public final class KafkaFormat<T> implements Serializable {
 
@@ -30,7 +30,7 @@ public final class KafkaFormat<T> implements Serializable {
         this.opening = opening;
     }
 
-    /** Makes the reader of a task. */
+    /** Creates the reader of a task. */
     @FunctionalInterface
     interface Opening<T> extends Serializable {
         Reading<T> open(TaskContext context, ClientSettings settings, boolean isKey) throws Exception;
@@ -46,21 +46,22 @@ public final class KafkaFormat<T> implements Serializable {
         default void close() {}
     }
 
-    /** Bytes as they are. */
+    /** Returns the format of raw bytes. */
     public static KafkaFormat<byte[]> bytes() {
         return new KafkaFormat<>((context, settings, isKey) -> (topic, headers, bytes) -> bytes);
     }
 
-    /** Text in UTF-8; what is none is replaced. */
+    /** Returns the format of UTF-8 strings; malformed bytes are replaced. */
     public static KafkaFormat<String> text() {
         return new KafkaFormat<>(
                 (context, settings, isKey) -> (topic, headers, bytes) -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     /**
-     * JSON objects as records of a class, as {@link io.evenkeel.dataset.JsonReader#records} has them.
+     * Returns a format that reads JSON objects as records of a class, as {@link io.evenkeel.dataset.JsonReader#records}
+     * does.
      *
-     * @throws EngineException if the class is no row class, or has a property that can't be read
+     * @throws EngineException if the class is not a row class, or has a property that can't be read
      */
     public static <R> KafkaFormat<R> json(Class<R> type) {
         DataFormat.JSON.requireReadable(type);
@@ -70,7 +71,7 @@ public final class KafkaFormat<T> implements Serializable {
         });
     }
 
-    /** JSON objects as maps, as {@link io.evenkeel.dataset.JsonReader#maps} has them. */
+    /** Returns a format that reads JSON objects as maps, as {@link io.evenkeel.dataset.JsonReader#maps} does. */
     public static KafkaFormat<Map<String, Object>> jsonMaps() {
         return new KafkaFormat<>((context, settings, isKey) -> {
             JsonObjects<Map<String, Object>> objects = JsonObjects.of(Map.class);
@@ -78,7 +79,9 @@ public final class KafkaFormat<T> implements Serializable {
         });
     }
 
-    /** Values as the engine encodes them, which {@link io.evenkeel.dataset.KafkaWriter#encoded} writes. */
+    /**
+     * Returns the format of the engine's own encoding, which {@link io.evenkeel.dataset.KafkaWriter#encoded} writes.
+     */
     public static <R> KafkaFormat<R> encoded(Class<R> type) {
         return new KafkaFormat<>((context, settings, isKey) -> {
             Codec<Object> codec = context.codecs().tagged();
@@ -99,10 +102,10 @@ public final class KafkaFormat<T> implements Serializable {
     }
 
     /**
-     * What one of Kafka's deserializers makes of the bytes, such as that of a schema registry. It is configured with the settings of
-     * the reader. What it refuses is a bad row; that it can't reach a registry fails the task.
+     * Returns a format that uses a Kafka deserializer, such as that of a schema registry, configured with the reader's
+     * settings. A record that it rejects is a bad row; an unreachable registry fails the task.
      *
-     * @param deserializer makes one for each task
+     * @param deserializer creates one for each task
      */
     public static <T> KafkaFormat<T> of(SerializableSupplier<? extends Deserializer<? extends T>> deserializer) {
         return new KafkaFormat<>((context, settings, isKey) -> {

@@ -7,14 +7,14 @@ import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A header of a message. Immutable by convention: nobody writes to the array.
+ * A header of a message. Immutable by convention: the array is never modified.
  *
  * @param name which several headers of a message may have
  */
-@SuppressWarnings("ArrayRecordComponent") // as Kafka gives it
+@SuppressWarnings("ArrayRecordComponent") // as Kafka returns it
 public record KafkaHeader(String name, byte @Nullable [] value) {
 
-    /** Those of a message, in their order. */
+    /** Returns the headers of a message, in order. */
     static List<KafkaHeader> of(Headers headers) {
         Header[] given = headers.toArray();
         if (given.length == 0) {

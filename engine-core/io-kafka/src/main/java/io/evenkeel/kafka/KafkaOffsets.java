@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Where in each partition of the topics reading begins, or ends. Immutable. */
+/** The start or end offset of a read in each partition of the topics. Immutable. */
 public final class KafkaOffsets {
 
-    /** What is said of a partition for which no offset is given. */
+    /** The default for a partition without an explicit offset. */
     enum Otherwise {
         EARLIEST,
         LATEST,
-        /** The beginning where reading begins, the end where it ends. */
+        /** The earliest offset for a start, the latest for an end. */
         ALL
     }
 
@@ -32,23 +32,23 @@ public final class KafkaOffsets {
         this.byTopic = byTopic;
     }
 
-    /** The first record that is there. */
+    /** Returns the offsets of the earliest available records. */
     public static KafkaOffsets earliest() {
         return new KafkaOffsets(Otherwise.EARLIEST, Optional.empty(), Map.of());
     }
 
-    /** Behind the last record that is there when the reader is made. */
+    /** Returns the offsets after the last records that exist when the reader is created. */
     public static KafkaOffsets latest() {
         return new KafkaOffsets(Otherwise.LATEST, Optional.empty(), Map.of());
     }
 
-    /** The first record of this time or a later one; the end where there is none. */
+    /** Returns the offsets of the first records at or after a time; the end of a partition that has none. */
     public static KafkaOffsets at(Instant time) {
         return new KafkaOffsets(Otherwise.LATEST, Optional.of(time), Map.of());
     }
 
     /**
-     * An offset for each partition of the only topic. Of partitions without one, all is read.
+     * Returns an offset for each partition of the only topic. Partitions without one are read in full.
      *
      * @param byPartition the first record that is read, or the first one that is not
      */
@@ -56,7 +56,7 @@ public final class KafkaOffsets {
         return ofTopics(Map.of("", byPartition));
     }
 
-    /** The same for several topics, by name. */
+    /** Returns offsets for the partitions of several topics, by topic name. */
     public static KafkaOffsets ofTopics(Map<String, Map<Integer, Long>> byTopic) {
         byTopic.forEach((topic, byPartition) -> byPartition.forEach((partition, offset) -> {
             if (offset < 0) {
@@ -76,7 +76,7 @@ public final class KafkaOffsets {
         return time;
     }
 
-    /** Refuses an end that lies before this beginning, where both are times. */
+    /** Rejects an end before this start, if both are times. */
     void requireBefore(KafkaOffsets end) {
         if (time.isPresent() && end.time.isPresent() && time.get().isAfter(end.time.get())) {
             throw new EngineException(
@@ -85,7 +85,7 @@ public final class KafkaOffsets {
         }
     }
 
-    /** Refuses offsets of what is not read: they may be meant for something that is. */
+    /** Rejects offsets of partitions that are not read: they may be meant for ones that are. */
     void requireAmong(Collection<TopicPart> parts) {
         Set<String> topics = parts.stream().map(TopicPart::topic).collect(Collectors.toCollection(TreeSet::new));
         if (byTopic.containsKey("") && topics.size() > 1) {

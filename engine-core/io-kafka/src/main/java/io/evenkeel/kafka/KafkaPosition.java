@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 
-/** From where the next run of a name reads, kept in a topic of the cluster that is read. Confined to the driver's thread. */
+/**
+ * The position at which the next run of a name starts, stored in a topic of the cluster that is read. Confined to the
+ * driver's thread.
+ */
 final class KafkaPosition implements SourcePosition {
 
     private final String name;
@@ -29,10 +32,10 @@ final class KafkaPosition implements SourcePosition {
     private Optional<String> inDoubt = Optional.empty();
 
     /**
-     * That of a run.
+     * Creates the position of a run.
      *
-     * @param last where it begins
-     * @param ranges what it reads
+     * @param last its start
+     * @param ranges the offsets that it reads
      */
     KafkaPosition(Start last, List<OffsetRange> ranges) {
         this.name = last.name();
@@ -49,14 +52,14 @@ final class KafkaPosition implements SourcePosition {
     }
 
     /**
-     * Where a run begins.
+     * The start of a run.
      *
-     * @param position if a run is pending in it, that is to be done again
+     * @param position if it has a pending run, that run is repeated
      * @param version of the record that has it
      */
     record Start(String name, String cluster, PositionTopic topic, KeptPosition position, long version) {
 
-        /** Finds out how the last run has ended, if its program could not tell. */
+        /** Returns the start, after resolving the last run's outcome if its program did not record it. */
         static Start of(ClientSettings settings, Admin admin, String name) {
             String cluster = KafkaFailures.get(
                     "asking " + settings.servers(), admin.describeCluster().clusterId());
@@ -89,7 +92,7 @@ final class KafkaPosition implements SourcePosition {
         return run;
     }
 
-    /** Whether a transaction in this cluster can move it on. */
+    /** Returns whether a transaction in this cluster can advance it. */
     boolean isIn(String otherCluster) {
         return cluster.equals(otherCluster);
     }
@@ -115,7 +118,7 @@ final class KafkaPosition implements SourcePosition {
         return before.behind(run, ranges);
     }
 
-    /** What moves it on within a transaction. */
+    /** Returns the record that advances it within a transaction. */
     RunMark mark() {
         requireUnwritten();
         return new RunMark(topic, run, version, after().bytes());

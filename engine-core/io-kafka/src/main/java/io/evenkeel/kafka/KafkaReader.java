@@ -16,11 +16,11 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how topics are read; ends with {@link #records}, {@link #maps}, {@link #values} or {@link #messages}. Immutable: each call
- * gives a new one.
+ * Reads Kafka topics. Set options, then call {@link #records}, {@link #maps}, {@link #values} or {@link #messages}.
+ * Immutable: each option returns a new reader.
  *
- * <p>Which records are read is fixed when the dataset is made. Those of a partition lie in one order in the dataset, over several of
- * its partitions where there are many.
+ * <p>The offset ranges are fixed when the dataset is created. The records of a Kafka partition keep their order in the
+ * dataset, and span several of its partitions if there are many.
  */
 public final class KafkaReader {
 
@@ -30,12 +30,14 @@ public final class KafkaReader {
     private final Manner manner;
     private final Cut cut;
 
-    /** From where to where is read. */
+    /** The range that is read. */
     private record Span(KafkaOffsets from, KafkaOffsets to, Optional<String> name) {}
 
     private record Manner(IsolationLevel isolation, LostRecords lost, BadRows badRows) {}
 
-    /** @param minPartitions 0 for the usual number */
+    /**
+     * @param minPartitions 0 for the default
+     */
     private record Cut(boolean areCut, int minPartitions) {}
 
     KafkaReader(TopicSelection topics) {
@@ -71,47 +73,48 @@ public final class KafkaReader {
         return new KafkaReader(topics, settings, span, manner, changed);
     }
 
-    /** The brokers to ask first, with commas between them: {@code host:9092}. */
+    /** Sets the comma-separated bootstrap servers: {@code host:9092}. */
     public KafkaReader bootstrap(String servers) {
         return with(settings.withBootstrap(servers));
     }
 
-    /** A setting of Kafka's consumer, such as {@code security.protocol}. No message shows its value. */
+    /** Sets a Kafka consumer setting, such as {@code security.protocol}. No message shows its value. */
     public KafkaReader setting(String name, String value) {
         return with(settings.with(Map.of(name, value)));
     }
 
-    /** The same for several. */
+    /** Sets several Kafka consumer settings. */
     public KafkaReader settings(Map<String, String> several) {
         return with(settings.with(several));
     }
 
-    /** Where reading begins; at the earliest record unless said. */
+    /** Sets the start; the default is the earliest record. */
     public KafkaReader from(KafkaOffsets start) {
         return with(new Span(start, span.to(), span.name()));
     }
 
-    /** The same by time. */
+    /** Sets the start by timestamp. */
     public KafkaReader from(Instant start) {
         return from(KafkaOffsets.at(start));
     }
 
-    /** Where reading ends, which is not read itself; behind the latest record that is there now unless said. */
+    /** Sets the exclusive end; the default is after the latest record that exists now. */
     public KafkaReader to(KafkaOffsets end) {
         return with(new Span(span.from(), end, span.name()));
     }
 
-    /** The same by time. */
+    /** Sets the exclusive end by timestamp. */
     public KafkaReader to(Instant end) {
         return to(KafkaOffsets.at(end));
     }
 
     /**
-     * Begins where the last run of a name ended whose output was written; {@link #from} says where the first one begins. The name moves
-     * on together with the output of the dataset: files, a database, or topics. It moves on once: a second output of the same rows needs
-     * a name of its own. What only computes, such as {@code count()}, moves nothing.
+     * Starts where the last run of this name whose output was written ended; {@link #from} sets the start of the first
+     * run. The position advances together with the dataset's output: files, a database, or topics. It advances once, so
+     * a second output of the same rows needs its own name. An action without an output, such as {@code count()}, does
+     * not advance it.
      *
-     * @param name such as {@code daily-report}; programs that use the same one are runs of each other
+     * @param name such as {@code daily-report}; programs that use the same name share the position
      */
     public KafkaReader sinceLastRun(String name) {
         return with(new Span(span.from(), span.to(), Optional.of(name)));
@@ -130,12 +133,15 @@ public final class KafkaReader {
         return with(new Manner(manner.isolation(), new LostRecords(true), manner.badRows()));
     }
 
-    /** Reads each partition of a topic by one task, so that its records lie in one partition of the dataset, in their order. */
+    /**
+     * Reads each partition of a topic by one task, so that its records are in one partition of the dataset, in their
+     * order.
+     */
     public KafkaReader wholePartitions() {
         return with(new Cut(false, cut.minPartitions()));
     }
 
-    /** How many partitions are wanted at least; twice the task slots unless said. Few records give fewer. */
+    /** Sets the minimum number of partitions; the default is twice the task slots. Small inputs yield fewer. */
     public KafkaReader minPartitions(int partitions) {
         if (partitions < 1) {
             throw new EngineException(
@@ -145,14 +151,14 @@ public final class KafkaReader {
     }
 
     /**
-     * Leaves out records whose key or value can't be read in its format. They are counted among the malformed inputs of the job. Unless
-     * said, such a record fails the job.
+     * Skips records whose key or value can't be read in its format. They are counted among the malformed inputs of the
+     * job. By default, such a record fails the job.
      */
     public KafkaReader skipBadRows() {
         return with(new BadRows.Skip());
     }
 
-    /** The same, and puts them into a list, with topic, offset, value and reason. */
+    /** Skips bad records and adds them to a list, with topic, offset, value and reason. */
     public KafkaReader collectBadRows(CollectionAccumulator<BadRow> rows) {
         return with(new BadRows.Collect(rows));
     }
@@ -161,22 +167,22 @@ public final class KafkaReader {
         return with(new Manner(manner.isolation(), manner.lost(), badRows));
     }
 
-    /** The values, which are JSON objects, as records of a class; see {@link KafkaFormat#json}. */
+    /** Returns the values, which are JSON objects, as records of a class; see {@link KafkaFormat#json}. */
     public <R> Dataset<R> records(EngineSession session, Class<R> type) {
         return values(session, KafkaFormat.json(type));
     }
 
-    /** The values, which are JSON objects, as maps. */
+    /** Returns the values, which are JSON objects, as maps. */
     public Dataset<Map<String, Object>> maps(EngineSession session) {
         return values(session, KafkaFormat.jsonMaps());
     }
 
-    /** The values. Records without one are left out: they mark a key as deleted. */
+    /** Returns the values. Tombstones, the records without a value, are skipped. */
     public <V> Dataset<V> values(EngineSession session, KafkaFormat<V> format) {
         return read(session, new MessageMaker.Values<>(format));
     }
 
-    /** The records with all that they have. */
+    /** Returns the complete records, with keys and metadata. */
     public <K, V> Dataset<KafkaRecord<K, V>> messages(
             EngineSession session, KafkaFormat<K> keys, KafkaFormat<V> values) {
         return read(session, new MessageMaker.Whole<>(keys, values));

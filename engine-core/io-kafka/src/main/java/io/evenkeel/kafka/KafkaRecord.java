@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of a topic, with where it stands. Immutable.
+ * A message of a topic, with its position. Immutable.
  *
- * @param offset its place in the partition; not all places have a message
- * @param timestamp when it was made, or written, as the topic has it
+ * @param offset its offset in the partition; not every offset has a message
+ * @param timestamp its create time or log append time, as the topic is configured
  * @param key by which its partition was chosen, if it has one
  * @param value null where the message marks its key as deleted
  */

@@ -19,15 +19,15 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of topics, of ranges of offsets that are fixed when the source is made. Large ranges are cut, small ones share a partition.
- * Immutable; the ranges and the position stay at the driver.
+ * Reads records from offset ranges that are fixed when the source is created. Large ranges are split, and small ones
+ * share a partition. Immutable; the ranges and the position stay at the driver.
  */
 final class KafkaSource<R> implements RowSource<R> {
 
-    /** To begin a range takes about as long as to read so many records. */
+    /** The cost of starting a range, in records read. */
     private static final long OPEN_RECORDS = 2_000;
 
-    /** Less is not cut. */
+    /** Smaller ranges are not split. */
     private static final long MIN_RECORDS = 20_000;
 
     /** A task reads about this many offsets at most, even if few executors have registered yet. */
@@ -44,11 +44,11 @@ final class KafkaSource<R> implements RowSource<R> {
     private final transient @Nullable List<List<OffsetRange>> splits;
     private final transient @Nullable KafkaPosition position;
 
-    /** How records are read, and what becomes of them. */
+    /** The options for reading and converting records. */
     record Reading<R>(IsolationLevel isolation, LostRecords lost, BadRows badRows, MessageMaker<R> maker)
             implements Serializable {}
 
-    /** What one partition reads. */
+    /** The ranges that one partition reads. */
     private record Split(List<OffsetRange> ranges) implements Serializable {}
 
     KafkaSource(
@@ -68,10 +68,10 @@ final class KafkaSource<R> implements RowSource<R> {
     }
 
     /**
-     * Deals ranges out over partitions, in their order.
+     * Assigns ranges to partitions, in order.
      *
-     * @param minPartitions how many are wanted at least
-     * @param areCut whether a range may be read by several
+     * @param minPartitions the minimum number of partitions
+     * @param areCut whether a range may be split
      */
     static List<List<OffsetRange>> deal(List<OffsetRange> ranges, int minPartitions, boolean areCut) {
         List<OffsetRange> full =

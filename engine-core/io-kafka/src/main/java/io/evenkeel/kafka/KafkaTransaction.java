@@ -22,13 +22,13 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.LoggerFactory;
 
 /**
- * A transaction, or the right to begin one. Whoever opens one ends that of all before that had the same id: what they had begun to
- * commit is committed, anything else is aborted, and they can't commit any more. Closing aborts what is not committed. Confined to
- * one thread.
+ * A transaction, or the right to begin one. Opening one fences all earlier producers with the same id: a commit that
+ * they had started is completed, anything else is aborted, and they can no longer commit. Closing aborts an uncommitted
+ * transaction. Confined to one thread.
  */
 final class KafkaTransaction implements AutoCloseable {
 
-    /** How often a commit is asked for whose answer does not come, each time for {@code max.block.ms}, a minute unless said. */
+    /** The number of tries for a commit that times out; each waits for {@code max.block.ms}, by default a minute. */
     private static final int COMMIT_TRIES = 10;
 
     private static final Duration CLOSING = Duration.ofSeconds(10);
@@ -53,10 +53,10 @@ final class KafkaTransaction implements AutoCloseable {
     }
 
     /**
-     * Ends all others of this id.
+     * Opens a transaction, and ends all others of this id.
      *
-     * @param timeout when the broker aborts it, should nobody else end it
-     * @param topics what is written in it
+     * @param timeout after which the broker aborts it if it is still open
+     * @param topics the topics that it writes
      */
     static KafkaTransaction open(
             ClientSettings settings, Admin admin, String id, Duration timeout, Set<String> topics) {
@@ -79,7 +79,7 @@ final class KafkaTransaction implements AutoCloseable {
         }
     }
 
-    /** Finds the topic, which the broker makes where it is set up for that. */
+    /** Looks up the topic, which the broker creates if auto-creation is enabled. */
     void requireTopic(String topic) {
         calling("looking up the topic " + topic, () -> producer.partitionsFor(topic));
     }
@@ -93,12 +93,12 @@ final class KafkaTransaction implements AutoCloseable {
         beganNanos = System.nanoTime();
     }
 
-    /** Sends a record some time; what fails shows in a later call. */
+    /** Sends a record asynchronously; a later call reports a failure. */
     void send(ProducerRecord<byte[], byte[]> record) {
         Future<?> unused = sendLast(record);
     }
 
-    /** The same where it is asked for the place of the record. */
+    /** Sends a record, and returns the future of its offset. */
     Future<RecordMetadata> sendLast(ProducerRecord<byte[], byte[]> record) {
         return calling("writing to " + record.topic(), () -> producer.send(record));
     }
@@ -119,7 +119,7 @@ final class KafkaTransaction implements AutoCloseable {
                 producer.commitTransaction();
                 state = State.ENDED;
                 return;
-            } catch (TimeoutException e) { // The commit goes on, and may be asked for again.
+            } catch (TimeoutException e) { // The commit continues, and may be requested again.
                 if (tries == COMMIT_TRIES) {
                     throw new EngineException(
                             ErrorCode.OUTPUT_NOT_WRITABLE,

@@ -22,14 +22,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * How far the runs of a name have read, as it is kept. Immutable.
+ * The stored position of the runs of a name. Immutable.
  *
  * <pre>
  * evenkeel-position 1
  * run RUN                                        the last one that was written; - if there is none
  * at OFFSET PARTITION TOPIC-ID TOPIC             where the next one begins, for each partition that is known
  * pending RUN PLACE                              one whose output decides; - if only the output itself can be asked
- * range START END PARTITION TOPIC-ID TOPIC       what that one has read
+ * range START END PARTITION TOPIC-ID TOPIC       the offsets that it has read
  * end
  * </pre>
  *
@@ -56,7 +56,7 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
         offsets = Map.copyOf(offsets);
     }
 
-    /** That of a name that nothing was read by. */
+    /** Returns the position of a name that has read nothing. */
     static KeptPosition none() {
         return new KeptPosition(NONE, Map.of(), Optional.empty());
     }
@@ -79,7 +79,7 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
         return new KeptPosition(run, offsets, Optional.empty());
     }
 
-    /** What it is when a run that has read these ranges is written. A topic that was made anew counts no more as the old one. */
+    /** Returns the position after a run that read these ranges is written. A recreated topic replaces the old one. */
     KeptPosition behind(String written, List<OffsetRange> ranges) {
         Map<String, TopicPart> read = new HashMap<>();
         ranges.forEach(range -> read.put(range.part().topic(), range.part()));
@@ -154,9 +154,9 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
     }
 
     /**
-     * Reads it again.
+     * Parses a stored position.
      *
-     * @param place where it is kept, for messages
+     * @param place its location, for messages
      */
     static KeptPosition parse(byte[] bytes, String place) {
         List<String> lines = new String(decompressed(bytes, place), StandardCharsets.UTF_8)

@@ -6,17 +6,17 @@ import java.io.Serializable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happens where records that are to be read were deleted. Immutable.
+ * The policy for records that were deleted before they were read. Immutable.
  *
- * @param areAllowed whether that is noted only
+ * @param areAllowed whether the loss is only logged
  */
 record LostRecords(boolean areAllowed) implements Serializable {
 
     /**
-     * Holds a range against where the partition begins by now.
+     * Checks a range against the partition's current earliest offset.
      *
-     * @return where reading begins
-     * @throws EngineException if something is missing that must not
+     * @return the offset at which reading starts
+     * @throws EngineException if records are lost and that is not allowed
      */
     long check(OffsetRange range, long earliest) {
         long missing = Math.min(earliest, range.end()) - range.start();

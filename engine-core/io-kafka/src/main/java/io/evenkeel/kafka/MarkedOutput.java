@@ -47,7 +47,7 @@ record MarkedOutput(ClientSettings settings, String topic, Duration timeout, Run
         }
     }
 
-    /** Whether an earlier attempt has committed the run. Fails if another run has committed instead. */
+    /** Returns whether an earlier attempt has committed the run. Fails if another run has committed instead. */
     private boolean isWritten(Admin admin) {
         Kept kept = mark.topic().readWithin(admin);
         if (kept.position().run().equals(mark.run())) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes messages of rows. Immutable.
+ * Encodes rows as messages. Immutable.
  *
  * @param isEncoded whether values are written as the engine encodes them, in place of JSON
  */
@@ -45,7 +45,7 @@ record MessageEncoder<T>(String topic, ClientSettings settings, MessageParts<T> 
         return new Encoded(input, context);
     }
 
-    /** How one part of a message becomes bytes. */
+    /** Serialises one part of a message. */
     private interface Bytes extends AutoCloseable {
 
         /**
@@ -78,7 +78,7 @@ record MessageEncoder<T>(String topic, ClientSettings settings, MessageParts<T> 
                 .orElse(otherwise);
     }
 
-    @SuppressWarnings("unchecked") // it says itself what it does not take
+    @SuppressWarnings("unchecked") // the serializer itself rejects unsupported values
     private static Serializer<Object> serializer(String className) {
         try {
             return Utils.newInstance(className, Serializer.class);

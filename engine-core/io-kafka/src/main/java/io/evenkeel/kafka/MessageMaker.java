@@ -7,16 +7,16 @@ import java.time.Instant;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of the records of topics. Immutable. */
+/** Converts the records of topics to rows. Immutable. */
 interface MessageMaker<R> extends Serializable {
 
-    /** Makes the rows of a task. */
+    /** Returns the converter for a task. */
     Making<R> open(TaskContext context, ClientSettings settings) throws Exception;
 
     /** Confined to the task's thread. */
     interface Making<R> extends AutoCloseable {
 
-        /** A row; null for a record that is none. */
+        /** Returns the row; null if the record is skipped. */
         @Nullable
         R make(ConsumerRecord<byte[], byte[]> record) throws BadValueException;
 
@@ -24,7 +24,7 @@ interface MessageMaker<R> extends Serializable {
         void close();
     }
 
-    /** The values alone. Records without one are left out: they mark a key as deleted. */
+    /** Only the values. Tombstones, the records without a value, are skipped. */
     record Values<V>(KafkaFormat<V> format) implements MessageMaker<V> {
 
         @Override

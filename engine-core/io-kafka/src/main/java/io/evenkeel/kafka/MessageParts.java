@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the message of a row has, by functions of the program. Immutable. */
+/** The program's functions that extract the parts of a message from a row. Immutable. */
 record MessageParts<T>(
         SerializableFunction<? super T, ? extends @Nullable Object> key,
         SerializableFunction<? super T, ? extends @Nullable Object> value,
@@ -14,8 +14,8 @@ record MessageParts<T>(
         SerializableFunction<? super T, ? extends @Nullable Instant> timestamp)
         implements Serializable {
 
-    /** The row as the value, and nothing else. */
-    @SuppressWarnings("NullAway") // null stands for nothing, and generics can't say so
+    /** Returns parts with the row as the value, and nothing else. */
+    @SuppressWarnings("NullAway") // null means absent, which the generic types can't express
     static <T> MessageParts<T> ofValues() {
         return new MessageParts<>(row -> null, row -> row, row -> Map.of(), row -> null);
     }

@@ -6,7 +6,7 @@ import java.io.Serializable;
  * Offsets of a partition that are read. Not each of them has a record. Immutable.
  *
  * @param start the first one
- * @param end behind the last one
+ * @param end after the last one
  */
 record OffsetRange(TopicPart part, long start, long end) implements Serializable {
 

@@ -8,7 +8,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message on its way to the task that writes it. Immutable by convention: nobody writes to the arrays.
+ * A message on its way to the task that writes it. Immutable by convention: the arrays are never modified.
  *
  * @param timestamp in milliseconds; null for the time of writing
  */

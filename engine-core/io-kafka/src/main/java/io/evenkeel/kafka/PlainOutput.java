@@ -12,7 +12,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the messages of a partition as they come, so that those of another attempt stand there again. Immutable. */
+/** Writes the messages of a partition without a transaction, so a retry may duplicate them. Immutable. */
 record PlainOutput(ClientSettings settings, String topic) implements PartitionAction<OutgoingMessage, Long> {
 
     @Override

@@ -26,9 +26,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * The topic in which the position of a name is kept: its last record counts. Offsets of consumer groups would be gone after a week
- * without a run. Whoever writes does so in a transaction of the topic's name, and only if nobody has written since: so of several
- * runs from one position one can move on. Immutable.
+ * The topic that stores the position of a name: its last record is current. Consumer group offsets would expire after a
+ * week without a run. A writer uses the topic's name as its transactional id, and writes only if the position is
+ * unchanged, so only one of several runs from the same position can advance it. Immutable.
  */
 record PositionTopic(ClientSettings settings, String topic) implements Serializable {
 
@@ -36,10 +36,12 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
     private static final byte[] KEY = "position".getBytes(StandardCharsets.US_ASCII);
 
-    /** How long a transaction may be open that writes here, before it is ended: its commit comes right behind. */
+    /**
+     * How long a transaction on this topic may stay open before it is ended: its commit follows its write immediately.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** What is open when so many were ended is no program's. */
+    /** A transaction that is still open after this many were ended belongs to no program. */
     private static final int MOST_ENDED = 12;
 
     private static final long DEFAULT_MAX_REQUEST_BYTES = 1 << 20;
@@ -51,7 +53,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * What is kept.
+     * A stored position.
      *
      * @param offset of its record; -1 if there is none
      */
@@ -67,37 +69,42 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
         return new PositionTopic(settings, PREFIX + name);
     }
 
-    /** Whether the topic of this name is the engine's own. */
+    /** Returns whether a topic is a position topic. */
     static boolean isOne(String topic) {
         return topic.startsWith(PREFIX);
     }
 
-    /** Makes the topic where it is not there yet. */
+    /** Creates the topic if it is missing. */
     void prepare(Admin admin) {
         if (new PositionTopicSetup(admin, topic).createIfMissing()) {
             onceKnown(() -> admin.describeTopics(List.of(topic)).allTopicNames().get());
         }
     }
 
-    /** What is kept; a transaction that is just being committed is waited for, and that of a program that has died is ended. */
+    /**
+     * Returns the stored position. It waits for a transaction that is being committed, and ends that of a dead program.
+     */
     Kept read() {
         try (Admin admin = settings.admin()) {
             return read(admin);
         }
     }
 
-    /** The same by a connection that there is. */
+    /** Returns the stored position, using an existing connection. */
     Kept read(Admin admin) {
         return read(admin, () -> openTransaction(admin).close());
     }
 
-    /** The same for whoever has opened the transaction that writes here: it has ended all others, and another one would end it. */
+    /**
+     * Returns the stored position to a caller that has opened this topic's transaction. That has fenced all others, and
+     * opening another one would fence it.
+     */
     Kept readWithin(Admin admin) {
         return read(admin, () -> TransactionEnd.settle(admin, topic, Set.of(topic)));
     }
 
     /**
-     * The same.
+     * Returns the stored position.
      *
      * @param whenHeldUp called when a transaction has been open for some time
      */
@@ -136,7 +143,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
                         + PositionTopicSetup.compactionCommand(topic));
     }
 
-    /** With what is not committed yet. */
+    /** Returns the end offset, including uncommitted records. */
     private long end(TopicPartition partition, Admin admin) {
         return onceKnown(() -> admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
                         .partitionResult(partition)
@@ -144,7 +151,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
                 .offset();
     }
 
-    /** Asks again while a broker has not heard of the topic: it may be new, and they hear of it one after the other. */
+    /** Retries while a broker does not know the topic: a new topic reaches the brokers one by one. */
     private <T> T onceKnown(KafkaFailures.Call<T> question) {
         long since = System.nanoTime();
         return KafkaFailures.asking("reading " + topic, () -> {
@@ -193,11 +200,11 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     }
 
     /**
-     * Keeps another position.
+     * Stores a new position.
      *
      * @param before the {@link Kept#offset} that it follows
-     * @return its own
-     * @throws EngineException if somebody else was faster
+     * @return its own offset
+     * @throws EngineException if another run has advanced the position first
      */
     long replace(long before, KeptPosition next) {
         try (Admin admin = settings.admin();
@@ -210,14 +217,17 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
         }
     }
 
-    /** Refuses to move on from a position that is not the last any more. Holds as long as the caller's transaction is open. */
+    /**
+     * Rejects advancing from a position that is no longer the latest. Holds as long as the caller's transaction is
+     * open.
+     */
     private void requireUnchanged(Admin admin, long before) {
         if (readWithin(admin).offset() != before) {
             throw overtaken();
         }
     }
 
-    /** The failure of a run whose starting position is no longer the latest. */
+    /** Returns the failure of a run whose starting position is no longer the latest. */
     EngineException overtaken() {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,

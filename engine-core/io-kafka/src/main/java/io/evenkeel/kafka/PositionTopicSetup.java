@@ -72,7 +72,10 @@ record PositionTopicSetup(Admin admin, String topic) {
         }
     }
 
-    /** A warning if retention will delete the position. Empty also if this user may not read the topic's settings. */
+    /**
+     * Returns a warning if retention will delete the position. Empty also if this user may not read the topic's
+     * settings.
+     */
     Optional<String> expiry() {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return KafkaFailures.ifAvailable(

@@ -24,14 +24,14 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of ranges of offsets, one range behind the other. A range is read when the consumer stands at its end: how many records
- * there are nobody knows before. Confined to the task's thread.
+ * The rows of ranges of offsets, in order. A range is complete when the consumer reaches its end; the number of records
+ * is not known in advance. Confined to the task's thread.
  */
 final class RangeRecords<R> implements Records<R> {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** So long a partition may give nothing that has more. */
+    /** How long a partition that has more records may return none. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final int EXCERPT = 200;
@@ -93,7 +93,7 @@ final class RangeRecords<R> implements Records<R> {
         return true;
     }
 
-    /** The row of the next record; null if that is none, or lies behind the range. */
+    /** Returns the row of the next record; null if the record is skipped or is after the range. */
     private @Nullable R next() {
         ConsumerRecord<byte[], byte[]> record = records.next();
         OffsetRange current = range;
@@ -125,7 +125,7 @@ final class RangeRecords<R> implements Records<R> {
                         + (value.length > EXCERPT ? "…" : "");
     }
 
-    /** Asks for more records, of the next range where one is read; false behind the last one. */
+    /** Polls for more records, moving to the next range when one is complete; returns false after the last one. */
     private boolean poll() {
         try {
             return Interrupts.aside(this::pollAside);
@@ -175,7 +175,9 @@ final class RangeRecords<R> implements Records<R> {
         lastProgress = nanoClock.getAsLong();
     }
 
-    /** Between the records that count lie others, and marks of transactions: the position tells whether anything comes. */
+    /**
+     * Skipped records and transaction markers are interleaved with the visible ones, so the position shows progress.
+     */
     private void awaitProgress(long before) {
         if (consumer.position(partition) > before) {
             lastProgress = nanoClock.getAsLong();

@@ -3,10 +3,11 @@ package io.evenkeel.kafka;
 import java.io.Serializable;
 
 /**
- * What a transaction writes besides its messages, so that the run is known to be written. Immutable; travels with the task.
+ * The record that a transaction writes besides its messages, to mark the run as written. Immutable; travels with the
+ * task.
  *
- * @param topic where
- * @param version of the position that the run began from; another one means that somebody was faster
+ * @param topic the position topic
+ * @param version of the position that the run started from; any other means that another run committed first
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody writes to it
+@SuppressWarnings("ArrayRecordComponent") // the array is never modified
 record RunMark(PositionTopic topic, String run, long version, byte[] position) implements Serializable {}

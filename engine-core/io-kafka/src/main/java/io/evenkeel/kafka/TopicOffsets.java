@@ -44,11 +44,11 @@ final class TopicOffsets {
     }
 
     /**
-     * All partitions, with what is read of each, in order.
+     * Returns the range to read in each partition, in order.
      *
-     * @param from where reading begins, where nothing was read before
-     * @param to where it ends
-     * @param last what was read before
+     * @param from the start, if nothing was read before
+     * @param to the end
+     * @param last the stored position
      */
     List<OffsetRange> find(KafkaOffsets from, KafkaOffsets to, Optional<KeptPosition> last) {
         Map<TopicPart, Long> earliest = offsets(partitions(), OffsetSpec.earliest());
@@ -76,7 +76,10 @@ final class TopicOffsets {
         return ranges;
     }
 
-    /** The ranges of a run that may or may not have been written. All records of a topic that was deleted since are lost. */
+    /**
+     * Returns the ranges of a run that may or may not have been written. All records of a topic that was deleted since
+     * are lost.
+     */
     private List<OffsetRange> again(Pending run, Map<TopicPart, Long> earliest) {
         Map<TopicPartition, TopicPart> current = byPartition(earliest.keySet());
         List<OffsetRange> ranges = new ArrayList<>();
@@ -95,7 +98,10 @@ final class TopicOffsets {
         return ranges;
     }
 
-    /** The topics of a stored position that no longer exist. One that this user may not see does not count as deleted. */
+    /**
+     * Returns the topics of a stored position that no longer exist. One that this user may not see does not count as
+     * deleted.
+     */
     Set<String> deletedTopics(KeptPosition position, List<OffsetRange> read) {
         Set<String> unread = new HashSet<>(position.topics());
         read.forEach(range -> unread.remove(range.part().topic()));
@@ -118,8 +124,9 @@ final class TopicOffsets {
     }
 
     /**
-     * Where a run continues. A partition or topic created since the last run starts at offset 0, so that records which expired in
-     * between count as lost. Only a topic that the program has added to its list starts at its earliest offset.
+     * Returns the offsets at which a run continues. A partition or topic created since the last run starts at offset 0,
+     * so that records which expired in between count as lost. Only a topic that the program has added to its list
+     * starts at its earliest offset.
      */
     private Map<TopicPart, Long> continued(
             KeptPosition last, Map<TopicPart, Long> earliest, Map<TopicPart, Long> latest) {
@@ -173,7 +180,10 @@ final class TopicOffsets {
         return found;
     }
 
-    /** The first record timestamp that is not before a time. Negative timestamps are special values in the protocol. */
+    /**
+     * Returns the first record timestamp that is not before a time. Negative timestamps are special values in the
+     * protocol.
+     */
     private static long timestampOf(Instant time) {
         if (time.isBefore(Instant.EPOCH)) {
             return 0;

@@ -7,7 +7,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * A partition of a topic. Immutable; ordered by name and number.
  *
- * @param id that the cluster gave the topic: one that was deleted and made again has another
+ * @param id that the cluster gave the topic: one that was deleted and recreated has another
  */
 record TopicPart(String topic, String id, int partition) implements Serializable, Comparable<TopicPart> {
 
@@ -18,7 +18,7 @@ record TopicPart(String topic, String id, int partition) implements Serializable
         return !id.equals(NO_ID);
     }
 
-    /** False if the topic was deleted and created again in between. Without ids, the names decide. */
+    /** Returns false if the topic was deleted and created again in between. Without ids, the names decide. */
     boolean isOfSameTopic(TopicPart other) {
         return topic.equals(other.topic) && (id.equals(other.id) || !hasId() || !other.hasId());
     }

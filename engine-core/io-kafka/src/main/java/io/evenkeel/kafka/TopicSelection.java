@@ -10,10 +10,10 @@ import java.util.regex.PatternSyntaxException;
 /** Which topics are read. Immutable. */
 sealed interface TopicSelection {
 
-    /** What plans and messages call them. */
+    /** Returns their name for plans and messages. */
     String describe();
 
-    /** These. */
+    /** The topics with these names. */
     record Named(List<String> names) implements TopicSelection {
 
         public Named {

@@ -18,7 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.slf4j.LoggerFactory;
 
-/** Writes rows to a topic, in one transaction unless said. Immutable. */
+/** Writes rows to a topic, by default in one transaction. Immutable. */
 final class TopicWriter<T> implements KafkaWriter<T> {
 
     private final Dataset<T> rows;
@@ -133,7 +133,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
         }
     }
 
-    /** What was read elsewhere moves on behind the transaction, which has a mark of the run. */
+    /** A position that is stored elsewhere advances after the transaction, which contains a marker of the run. */
     long writeMarked(SourcePosition position, Admin admin) {
         PositionTopic marks = PositionTopic.of(encoder.settings(), position.name());
         marks.prepare(admin);

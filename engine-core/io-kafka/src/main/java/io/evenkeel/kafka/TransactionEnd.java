@@ -26,9 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that partitions know how a transaction ended. Brokers answer a commit when it is certain, and tell the partitions behind
- * that: who reads at once would find some of them without the messages. Brokers 4.3 and 4.4 forget partitions that have no leader just
- * then, such as all that have one copy while their broker starts again (KAFKA-20734); these are told here. Stateless.
+ * Ensures that partitions have a transaction's end marker. Brokers acknowledge a commit once it is certain and write
+ * the markers afterwards, so an immediate reader could miss the messages of some partitions. Brokers 4.3 and 4.4 skip
+ * partitions that have no leader at that moment, such as all single-replica partitions while their broker restarts
+ * (KAFKA-20734); this class writes their markers. Stateless.
  */
 final class TransactionEnd {
 
@@ -43,10 +44,10 @@ final class TransactionEnd {
 
     private TransactionEnd() {}
 
-    /** A partition in which a transaction is open that has ended. */
+    /** A partition in which a finished transaction is still open. */
     private record LeftOpen(TopicPartition partition, ProducerState producer) {}
 
-    /** The same as {@link #settle} behind a commit, which stands whatever partitions know. */
+    /** Like {@link #settle}, after a commit, which stands even if markers are missing. */
     static void await(Admin admin, String id, Set<String> topics) {
         try {
             settle(admin, id, topics);
@@ -56,8 +57,8 @@ final class TransactionEnd {
     }
 
     /**
-     * Returns when readers of these topics see all of the last transaction of an id that was committed, or nothing of an aborted one.
-     * Whoever begins another one of this id without that can't find out any more.
+     * Waits until readers of these topics see all of an id's last transaction if it was committed, or none of it if it
+     * was aborted. The outcome is lost if another transaction of this id starts before this call.
      */
     static void settle(Admin admin, String id, Set<String> topics) {
         long since = System.nanoTime();
@@ -82,18 +83,18 @@ final class TransactionEnd {
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-        } catch (InterruptedException e) { // Whoever called sees it.
+        } catch (InterruptedException e) { // The caller sees the interrupt.
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException) {
                 throw KafkaFailures.of("checking how the transaction " + id + " ended", e.getCause());
             }
-            // There was none, brokers before 3.0 can't be asked, others may not let this user.
+            // There was none, the brokers are older than 3.0, or this user is not authorized.
             log().debug("Cannot determine how the transaction {} ended: {}", id, Thrown.textOf(e.getCause()));
         }
     }
 
-    /** Those of topics that this user may read: of others brokers don't tell who writes there. */
+    /** Returns the partitions of the topics that this user may read: brokers don't describe the producers of others. */
     private static List<TopicPartition> partitions(Admin admin, Set<String> topics)
             throws InterruptedException, ExecutionException {
         List<TopicPartition> partitions = new ArrayList<>();
@@ -105,7 +106,7 @@ final class TransactionEnd {
             try {
                 topic = described.get();
             } catch (ExecutionException e) {
-                if (e.getCause() instanceof UnknownTopicOrPartitionException) { // It is about to be made.
+                if (e.getCause() instanceof UnknownTopicOrPartitionException) { // It is about to be created.
                     continue;
                 }
                 throw e;
@@ -118,7 +119,10 @@ final class TransactionEnd {
         return partitions;
     }
 
-    /** Those where the last transaction is open, or one before it; a newer one of the same id has a higher epoch. */
+    /**
+     * Returns the partitions in which the last transaction is open, or one before it; a newer one of the same id has a
+     * higher epoch.
+     */
     private static List<LeftOpen> leftOpen(Admin admin, TransactionDescription last, List<TopicPartition> partitions)
             throws InterruptedException, ExecutionException {
         if (partitions.isEmpty()) {
@@ -169,7 +173,10 @@ final class TransactionEnd {
         }
     }
 
-    /** One of which nobody knows any more how it ended. To abort it may lose rows or double them, so that is for people to decide. */
+    /**
+     * Returns the error for a transaction whose outcome is no longer known. Aborting it may lose or duplicate rows, so
+     * an operator must decide.
+     */
     static EngineException leftOpen(TopicPartition partition, long offset) {
         return new EngineException(
                 ErrorCode.BROKER_FAILED,

@@ -15,17 +15,18 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names transactions of runs that have no name by the process that writes them, so that those of processes that died can be told and
- * ended: readers would wait for their timeouts. Immutable.
+ * Names transactions of unnamed runs after the process that writes them, so that those of processes that died can be
+ * identified and ended: readers would wait for their timeouts. Immutable.
  *
- * @param machine stands for all processes that see each other: those of one system since it was started, and of one container
+ * @param machine stands for all processes that see each other: those of one system since it was started, and of one
+ *     container
  */
 record TransactionOwner(String machine) {
 
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path PROCESSES = Path.of("/proc/self/ns/pid");
 
-    /** Where that can't be told, nobody is ever taken for dead. */
+    /** If the machine can't be identified, no process is ever presumed dead. */
     static TransactionOwner ofThisProcess() {
         String seen;
         try {
@@ -42,7 +43,7 @@ record TransactionOwner(String machine) {
         return "output." + machine;
     }
 
-    /** The id of a new transaction. */
+    /** Returns the id of a new transaction. */
     String newId() {
         return DirectoryName.ofThisProcess(label()).text();
     }
@@ -54,7 +55,7 @@ record TransactionOwner(String machine) {
                         .isPresent();
     }
 
-    /** Ends what processes of this machine have left open that died. */
+    /** Ends the transactions that dead processes of this machine have left open. */
     void endAbandoned(Admin admin) {
         try {
             List<String> abandoned = admin
@@ -70,7 +71,7 @@ record TransactionOwner(String machine) {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException e) { // Brokers before 3.0 list none; the others may not let this user.
+        } catch (ExecutionException e) { // Brokers before 3.0 list none; the others may not authorize this user.
             LoggerFactory.getLogger(TransactionOwner.class).debug("Cannot list open transactions", e);
         }
     }

@@ -76,7 +76,7 @@ final class WriteAttempt {
         return output + "/attempts";
     }
 
-    /** The output that a transactional id belongs to. */
+    /** Returns the output that a transactional id belongs to. */
     static String outputOf(String transactionalId) {
         int slash = transactionalId.indexOf('/');
         return slash < 0 ? transactionalId : transactionalId.substring(0, slash);

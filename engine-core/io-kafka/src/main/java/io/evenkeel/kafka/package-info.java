@@ -1,4 +1,4 @@
-/** Topics of Kafka: messages in and out. */
+/** Reads and writes Kafka topics. */
 @NullMarked
 package io.evenkeel.kafka;
 
