@@ -22,20 +22,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a process that has proved who it is. A message is a kind, a number, the name of an endpoint, and its bytes; it goes
- * in frames of at most {@link #FRAME_BYTES}, which say first how long they are and whether they are the last.
+ * A connection to an authenticated process. A message is a kind, a number, the name of an endpoint, and its bytes; it
+ * is sent in frames of at most {@link #FRAME_BYTES}, each prefixed with its length and a last-frame flag.
  *
- * <p>Thread-safe for who sends; what comes is taken by the event loop.
+ * <p>Thread-safe for senders; the event loop handles incoming messages.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails ends the channel, and is told there
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel, and is reported there
 final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
 
     static final int FRAME_BYTES = 1 << 20;
 
-    /** Who sends more than the peer has read waits, where it may. */
+    /** The unsent bytes above which a sender that may block waits. */
     private static final long MOST_UNSENT = 64 << 20;
 
-    /** So many bytes are copied sooner than put together. */
+    /** Up to this size, copying is faster than composing buffers. */
     private static final int SMALL = 4096;
 
     private static final byte SENT = 0;
@@ -82,7 +82,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
         write(SENT, 0, endpoint, environment.bytes().write(message));
     }
 
-    /** Sends when the peer has read enough of what was sent before. */
+    /** Sends once the peer has read enough of the earlier messages. */
     void sendInTurn(String endpoint, Object message) throws InterruptedException {
         byte[] bytes = environment.bytes().write(message);
         synchronized (this) {
@@ -116,7 +116,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
                 .addListener(written -> count(-body.length));
     }
 
-    /** The one frame of a small message, copied. */
+    /** Returns a small message copied into one frame. */
     private static ByteBuf frame(ByteBuf head, byte[] body) {
         int length = 1 + head.readableBytes() + body.length;
         return Unpooled.buffer(Integer.BYTES + length)
@@ -128,7 +128,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
 
     private static ByteBuf frames(ByteBuf first, byte[] body) {
         ByteBuf head = first;
-        // One buffer for all frames: what another thread writes can't come between them.
+        // One buffer for all frames: another thread's writes can't come between them.
         List<ByteBuf> parts = new ArrayList<>();
         int at = 0;
         do {
@@ -188,7 +188,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
                 .toString();
         if (kind == ANSWERED || kind == FAILED) {
             CompletableFuture<@Nullable Object> answer = asked.get(number);
-            if (answer != null) { // else nobody waits any more
+            if (answer != null) { // otherwise the caller has stopped waiting
                 environment.answers().execute(() -> settle(answer, kind, message, head.readerIndex()));
             }
             return;
@@ -217,10 +217,10 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Why a question has no answer, in words: the asker may lack the classes of what was thrown. */
+    /** The failure of a request, as text: the caller may lack the exception's classes. */
     private record Failure(ErrorCode code, String message) implements Serializable {}
 
-    /** A message in an inbox, and the way back to who sent it. */
+    /** A message in an inbox, and the reply path to its sender. */
     private final class Received implements Inbox.Delivery, Endpoint.Answer {
 
         private final byte[] message;
@@ -249,7 +249,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
                     throw new IOException(peer + " may not send " + what);
                 }
                 endpoint.receive(body, peer, this);
-            } catch (Throwable e) { // an Error too: somebody waits for the answer
+            } catch (Throwable e) { // an Error too: the sender waits for the reply
                 if (!isAsked) {
                     throw e;
                 }

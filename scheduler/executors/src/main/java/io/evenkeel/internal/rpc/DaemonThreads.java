@@ -3,7 +3,7 @@ package io.evenkeel.internal.rpc;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Makes threads that hold up no JVM, and are numbered behind a name. Thread-safe. */
+/** Creates numbered daemon threads with a name prefix. Thread-safe. */
 public final class DaemonThreads implements ThreadFactory {
 
     private final String name;

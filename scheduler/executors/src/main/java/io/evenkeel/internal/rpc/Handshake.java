@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first bytes of a connection: both sides prove that they know the secret, without saying it, before anything else is read.
- * Each step has a fixed length but for the name, which has at most {@value #MOST_NAME} bytes.
+ * The first bytes of a connection: both sides prove that they know the secret, without revealing it, before anything
+ * else is read. Each step has a fixed length but for the name, which has at most {@value #MOST_NAME} bytes.
  *
  * <pre>
  * client: magic, version, nonce, name
@@ -23,10 +23,11 @@ import org.slf4j.LoggerFactory;
  * client: proof
  * </pre>
  *
- * Both proofs cover both names and nonces, and a client proves nothing to another server than the one that it expects. So
- * whoever takes the port of a dead process cannot relay a handshake to a live one. Confined to the connection's event loop.
+ * Both proofs cover both names and nonces, and a client proves nothing to another server than the one that it expects.
+ * So a process that takes the port of a dead process cannot relay a handshake to a live one. Confined to the
+ * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails ends the channel, and is told there
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel, and is reported there
 final class Handshake extends ByteToMessageDecoder {
 
     private static final byte[] MAGIC = "EVENKEEL".getBytes(StandardCharsets.US_ASCII);
@@ -48,7 +49,9 @@ final class Handshake extends ByteToMessageDecoder {
     private byte[] otherNonce = {};
     private boolean isRefused;
 
-    /** @param success takes the connection over: handlers that it adds get the bytes behind the handshake */
+    /**
+     * @param success takes the connection over: handlers that it adds get the bytes after the handshake
+     */
     Handshake(
             Peer self,
             Secret secret,
@@ -103,7 +106,7 @@ final class Handshake extends ByteToMessageDecoder {
         }
     }
 
-    /** What a client says first. */
+    /** Reads the client's first message. */
     private void hello(ChannelHandlerContext context, ByteBuf in) throws IOException {
         int known = Math.min(MAGIC.length, in.readableBytes());
         for (int i = 0; i < known; i++) {
@@ -127,7 +130,7 @@ final class Handshake extends ByteToMessageDecoder {
         context.writeAndFlush(answer);
     }
 
-    /** What a server answers. */
+    /** Reads the server's reply. */
     private void greeted(ChannelHandlerContext context, ByteBuf in) throws IOException {
         if (!hasName(in, Secret.BYTES)
                 || in.readableBytes() < Secret.BYTES + 1 + in.getByte(in.readerIndex() + Secret.BYTES) + Secret.BYTES) {
@@ -154,7 +157,7 @@ final class Handshake extends ByteToMessageDecoder {
         return peer.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Whether a name has come that begins behind so many bytes. */
+    /** Returns whether a complete name has arrived at this offset. */
     private static boolean hasName(ByteBuf in, int from) throws IOException {
         if (in.readableBytes() <= from) {
             return false;
@@ -188,7 +191,7 @@ final class Handshake extends ByteToMessageDecoder {
 
     private void refuse(ChannelHandlerContext context, String reason) {
         if (isRefused) {
-            return; // closing has the bytes looked at that are left
+            return; // closing decodes the remaining bytes again
         }
         isRefused = true;
         LoggerFactory.getLogger(Handshake.class)

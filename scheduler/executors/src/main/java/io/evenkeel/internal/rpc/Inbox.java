@@ -9,25 +9,25 @@ import java.util.concurrent.Executor;
 import org.slf4j.LoggerFactory;
 
 /**
- * What waits for one endpoint. The threads of the dispatcher empty it, one at a time. Who fills it faster than that is told to
- * hold on.
+ * The message queue of one endpoint. The dispatcher's threads drain it, one at a time. A faster sender gets
+ * backpressure.
  *
  * <p>Thread-safe: one lock, under which the endpoint is never called.
  */
 final class Inbox implements Runnable {
 
-    /** So many are dealt with before another endpoint has its turn. */
+    /** The number of messages handled before another endpoint has its turn. */
     private static final int TURN = 64;
 
-    /** A connection that has more bytes here is not read from until half of them are dealt with. */
+    /** A connection that has more bytes here is not read from until half of them are handled. */
     private static final long MOST_BYTES = 64 << 20;
 
-    /** A thing to do with the endpoint. */
+    /** A call to the endpoint. */
     interface Delivery {
 
         void to(Endpoint endpoint) throws Exception;
 
-        /** How much memory it takes as long as it waits. */
+        /** Returns the memory that it occupies while it is queued. */
         default long bytes() {
             return 0;
         }
@@ -39,7 +39,7 @@ final class Inbox implements Runnable {
     @GuardedBy("this")
     private final Deque<Delivery> waiting = new ArrayDeque<>();
 
-    /** Who waits until there is room. */
+    /** The callbacks of senders that wait for room. */
     @GuardedBy("this")
     private final List<Runnable> holding = new ArrayList<>(0);
 
@@ -58,7 +58,7 @@ final class Inbox implements Runnable {
         put(Endpoint::onStart);
     }
 
-    /** Adds something; false if the endpoint has stopped. */
+    /** Adds a delivery; returns false if the endpoint has stopped. */
     boolean put(Delivery delivery) {
         synchronized (this) {
             if (isStopped) {
@@ -79,7 +79,7 @@ final class Inbox implements Runnable {
         return bytes > MOST_BYTES;
     }
 
-    /** Has somebody go on who holds on: now, or when there is room. */
+    /** Resumes a paused sender: now, or when there is room. */
     void whenThereIsRoom(Runnable goOn) {
         synchronized (this) {
             if (bytes > MOST_BYTES / 2) {
@@ -102,7 +102,7 @@ final class Inbox implements Runnable {
         free.forEach(Runnable::run);
     }
 
-    /** Deals with what has come, and takes nothing more. */
+    /** Handles the queued messages, and accepts no more. */
     void stop() {
         put(Endpoint::onStop);
         synchronized (this) {
@@ -123,7 +123,7 @@ final class Inbox implements Runnable {
             }
             try {
                 next.to(endpoint);
-            } catch (Throwable e) { // whatever it is: the messages behind it are waited for
+            } catch (Throwable e) { // any failure: senders wait for the later messages
                 tell(e);
             }
             dealtWith(next);

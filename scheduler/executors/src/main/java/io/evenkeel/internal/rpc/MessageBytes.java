@@ -15,8 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as bytes: the number of a form, then what it wrote; 0 is Java's own serialisation. What that reads holds the engine's
- * own classes and plain values alone; a program's objects travel in them as bytes, for who knows the program's classes. Immutable.
+ * Serialises messages: the number of a format, then its bytes; 0 is Java serialisation. That deserialises only the
+ * engine's own classes and plain values; a program's objects travel inside them as bytes, for code that has the
+ * program's classes. Immutable.
  */
 final class MessageBytes {
 
@@ -61,7 +62,7 @@ final class MessageBytes {
     /**
      * Reads a message.
      *
-     * @throws IOException if it is none, or holds what no message does
+     * @throws IOException if it is malformed, or contains a forbidden class
      */
     @Nullable
     Object read(byte[] bytes, int offset) throws IOException {

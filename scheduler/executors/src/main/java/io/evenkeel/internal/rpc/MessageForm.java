@@ -3,12 +3,12 @@ package io.evenkeel.internal.rpc;
 import java.io.IOException;
 
 /**
- * The bytes of one class of messages that is sent so often that Java's own serialisation, which describes each class anew, would
- * take longer than what the messages are about. Stateless.
+ * The binary format of a class of messages that is sent so often that Java serialisation, which describes each class
+ * every time, would take longer than the work that they request. Stateless.
  */
 public interface MessageForm<M> {
 
-    /** What has this form. */
+    /** Returns the class that has this format. */
     Class<M> type();
 
     void write(M message, MessageOutput out) throws IOException;

@@ -28,7 +28,7 @@ public final class MessageInput extends DataInputStream {
     /**
      * Reads an object.
      *
-     * @throws IOException if it is another one, or holds what no message does
+     * @throws IOException if it has another type, or contains a forbidden class
      */
     public <T> @Nullable T readRare(Class<T> type) throws IOException {
         byte[] bytes = readBytesOrNull();

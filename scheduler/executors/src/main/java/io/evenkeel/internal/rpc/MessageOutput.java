@@ -12,7 +12,7 @@ public final class MessageOutput extends DataOutputStream {
         super(out);
     }
 
-    /** Writes bytes with their number; null is kept apart from none. */
+    /** Writes length-prefixed bytes; null is distinct from empty. */
     public void writeBytesOrNull(byte @Nullable [] bytes) throws IOException {
         writeInt(bytes == null ? -1 : bytes.length);
         if (bytes != null) {
@@ -20,7 +20,7 @@ public final class MessageOutput extends DataOutputStream {
         }
     }
 
-    /** Writes what most messages do not have, as an object of Java. */
+    /** Writes a field that most messages lack, by Java serialisation. */
     public void writeRare(@Nullable Object value) throws IOException {
         writeBytesOrNull(value == null ? null : MessageBytes.ofObject(value));
     }

@@ -4,16 +4,16 @@ import java.io.Serializable;
 import java.util.regex.Pattern;
 
 /**
- * A process at the other end of a connection, as it has proved. Immutable.
+ * The authenticated process at the other end of a connection. Immutable.
  *
- * @param role what it may say depends on it
- * @param name tells it from others of its role
+ * @param role determines which messages it may send
+ * @param name distinguishes it from others of its role
  */
 public record Peer(String role, String name) implements Serializable {
 
     private static final Pattern PART = Pattern.compile("[a-z0-9-]{1,40}");
 
-    /** Refuses what is no plain name. */
+    /** Rejects a role or name that is not a plain word. */
     public Peer {
         if (!PART.matcher(role).matches() || !PART.matcher(name).matches()) {
             throw new IllegalArgumentException("not the name of a peer");

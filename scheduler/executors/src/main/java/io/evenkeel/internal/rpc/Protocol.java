@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What may be said, and by whom. Immutable.
+ * The allowed messages and their senders. Immutable.
  *
  * @param version both sides need the same
- * @param senders the roles that may send a message, by its class; what has no entry is refused
+ * @param senders the roles that may send a message, by its class; other classes are rejected
  * @param forms of the messages that are sent for each task, in an order that belongs to the version
  */
 public record Protocol(int version, Map<Class<?>, Set<String>> senders, List<MessageForm<?>> forms) {

@@ -32,10 +32,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process's part in the conversation of an application: its endpoints, and its connections to others. Listens on the loopback
- * address alone. Thread-safe.
+ * The RPC environment of one process: its endpoints, and its connections to others. Listens on the loopback address
+ * alone. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails ends the channel, and is told there
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel, and is reported there
 public final class RpcEnvironment implements AutoCloseable {
 
     private static final int CONNECT_SECONDS = 15;
@@ -56,9 +56,9 @@ public final class RpcEnvironment implements AutoCloseable {
     private record Address(Peer peer, int port) {}
 
     /**
-     * Makes one that has no endpoints.
+     * Creates an environment without endpoints.
      *
-     * @param self as others get to know this process
+     * @param self this process's identity
      * @param threads how many endpoints may be busy at a time
      */
     public RpcEnvironment(Peer self, Secret secret, Protocol protocol, int threads) {
@@ -72,7 +72,7 @@ public final class RpcEnvironment implements AutoCloseable {
         this.answers = threads("evenkeel-answers", 1);
     }
 
-    /** So many threads, which end when there is nothing to do for a while. */
+    /** Returns a pool of this many threads, which end when they are idle for a while. */
     private static Executor threads(String name, int count) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 count, count, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name));
@@ -80,7 +80,7 @@ public final class RpcEnvironment implements AutoCloseable {
         return pool;
     }
 
-    /** Has other processes connect to this one; gives the port. */
+    /** Listens for connections, and returns the port. */
     public synchronized int listen() throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(network)
@@ -118,7 +118,7 @@ public final class RpcEnvironment implements AutoCloseable {
         return connection;
     }
 
-    /** Gives messages to this name to an endpoint from now on. */
+    /** Registers an endpoint under a name. */
     public EndpointRef register(String name, Endpoint endpoint) {
         Inbox inbox = new Inbox(endpoint, dispatcher);
         if (inboxes.putIfAbsent(name, inbox) != null) {
@@ -127,7 +127,7 @@ public final class RpcEnvironment implements AutoCloseable {
         return new LocalRef(inbox, self);
     }
 
-    /** Stops an endpoint when it has dealt with what has come. */
+    /** Stops an endpoint after it has handled its queued messages. */
     public void unregister(String name) {
         Inbox inbox = inboxes.remove(name);
         if (inbox != null) {
@@ -197,7 +197,7 @@ public final class RpcEnvironment implements AutoCloseable {
     }
 
     /**
-     * An endpoint of a process that has connected to this one.
+     * Returns an endpoint of a process that has connected to this one.
      *
      * @throws EngineException with {@link ErrorCode#EXECUTOR_LOST} if it is gone
      */
@@ -246,7 +246,7 @@ public final class RpcEnvironment implements AutoCloseable {
             boolean isTaken = inbox.put(endpoint -> {
                 try {
                     endpoint.receive(question, self, answer);
-                } catch (Throwable e) { // an Error too: somebody waits for the answer
+                } catch (Throwable e) { // an Error too: the sender waits for the reply
                     answer.fail(e);
                 }
             });
@@ -278,7 +278,7 @@ public final class RpcEnvironment implements AutoCloseable {
         return bytes;
     }
 
-    /** Runs what waits for answers. */
+    /** Returns the executor that runs the callbacks of replies. */
     Executor answers() {
         return answers;
     }

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** What only the processes of one application know. Prints nothing of itself. Immutable. */
+/** The shared secret of one application's processes. It is never printed. Immutable. */
 public final class Secret {
 
     /** How many bytes a secret, a nonce and a proof have. */
@@ -16,7 +16,7 @@ public final class Secret {
 
     private final byte[] bytes;
 
-    /** Takes one that another process made. */
+    /** Wraps a secret that another process created. */
     public Secret(byte[] bytes) {
         if (bytes.length != BYTES) {
             throw new IllegalArgumentException("a secret has " + BYTES + " bytes, not " + bytes.length);
@@ -24,7 +24,7 @@ public final class Secret {
         this.bytes = bytes.clone();
     }
 
-    /** A new one, which nobody can guess. */
+    /** Returns a new, cryptographically random secret. */
     public static Secret random() {
         return new Secret(nonce());
     }
@@ -35,12 +35,12 @@ public final class Secret {
         return nonce;
     }
 
-    /** To hand over by a pipe that nobody else reads. */
+    /** Returns the bytes, which must only be passed through a private pipe. */
     public byte[] bytes() {
         return bytes.clone();
     }
 
-    /** What only somebody who knows the secret can make of these. */
+    /** Returns the HMAC of these parts. */
     byte[] proof(byte[]... said) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
@@ -55,7 +55,7 @@ public final class Secret {
         }
     }
 
-    /** Whether a proof is right; takes as long whether it is or not. */
+    /** Verifies a proof in constant time. */
     boolean proves(byte[] proof, byte[]... said) {
         return MessageDigest.isEqual(proof, proof(said));
     }

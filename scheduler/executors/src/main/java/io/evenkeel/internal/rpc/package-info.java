@@ -1,6 +1,6 @@
 /**
- * Messages between processes of one application: named endpoints, and references to them, over connections that both sides have
- * proved their secret on. Knows nothing of what is said.
+ * Messages between processes of one application: named endpoints, and references to them, over mutually authenticated
+ * connections. It is independent of the messages' content.
  */
 @NullMarked
 package io.evenkeel.internal.rpc;

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver's broadcast values, as an executor fetches them: one piece after the other, and the next while it waits for one. So a
- * large value takes little of the driver's heap, however many executors ask for it. Thread-safe.
+ * The driver's broadcast values, as an executor fetches them: piece by piece, prefetching the next. So a large value
+ * takes little of the driver's heap, however many executors ask for it. Thread-safe.
  */
 record AskedBroadcasts(EndpointRef driver) implements BroadcastSource {
 

@@ -7,13 +7,13 @@ import io.evenkeel.storage.StorageLevel;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** What executors say to each other: they send blocks a chunk at a time, and the slices of stragglers. */
+/** Messages between executors: they send blocks a chunk at a time, and the slices of stragglers. */
 sealed interface BetweenExecutors extends Serializable {
 
     /**
-     * Asks for a block; the answer is the number of a stream, or null if it is not there.
+     * Asks for a block; the answer is the number of a stream, or null if the block is absent.
      *
-     * @param maker who made it: that everybody may see it may not have been heard of yet
+     * @param maker the attempt that created it; the holder may not yet know that it is published
      */
     record OpenBlock(BlockId block, @Nullable TaskAttemptId maker) implements BetweenExecutors {}
 
@@ -22,7 +22,7 @@ sealed interface BetweenExecutors extends Serializable {
 
     record CloseStream(int stream) implements BetweenExecutors {}
 
-    /** Asks to keep a copy of a block, whose chunks a stream of the asker has. */
+    /** Asks to store a replica of a block, whose chunks are in a stream of the sender. */
     record TakeCopy(BlockId block, StorageLevel level, TaskAttemptId maker, int port, int stream)
             implements BetweenExecutors {}
 
@@ -43,6 +43,6 @@ sealed interface BetweenExecutors extends Serializable {
     @SuppressWarnings("ArrayRecordComponent") // handed over
     record Chunk(String codec, int rows, byte[] bytes) implements Serializable {}
 
-    /** Where another executor is, and who made the block that it holds: an answer. */
+    /** The address of another executor, and the attempt that created the block that it holds: an answer. */
     record Place(ExecutorId executor, int port, @Nullable TaskAttemptId maker) implements Serializable {}
 }

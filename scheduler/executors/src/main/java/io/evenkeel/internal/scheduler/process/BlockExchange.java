@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks of persisted datasets on their way between executors. Who reads asks for one chunk after the other, and for the next while
- * it reads one, so that no more than two are on their way.
+ * Transfers cached blocks between executors. A reader requests chunks one by one and prefetches the next, so that at
+ * most two are in flight.
  *
- * <p>Thread-safe: concurrent maps; a stream belongs to the one who opened it.
+ * <p>Thread-safe: concurrent maps; a stream belongs to the peer that opened it.
  */
 final class BlockExchange implements BlockTransfer, Endpoint {
 
@@ -40,16 +40,16 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     private final EndpointRef driver;
     private final int port;
 
-    /** Where the others are, as the driver last said. */
+    /** The addresses of the other executors, as the driver last reported them. */
     private final Map<ExecutorId, BetweenExecutors.Place> places = new ConcurrentHashMap<>();
 
-    /** What another one reads here; null for who is not known. */
+    /** A block that another executor reads from here; the reader is null if it is unknown. */
     private record Stream(@Nullable Peer reader, SerializedBatches chunks) {}
 
     private final Map<Integer, Stream> streams = new ConcurrentHashMap<>();
     private final AtomicInteger nextStream = new AtomicInteger();
 
-    /** Copies are taken here: their chunks come through the endpoint. */
+    /** Replicas are received on these threads, because their chunks arrive through the endpoint. */
     private final ExecutorService copies = Executors.newCachedThreadPool(new DaemonThreads("evenkeel-copies"));
 
     private @Nullable BlockStore store;
@@ -61,7 +61,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         this.port = port;
     }
 
-    /** Hands out what a store has from now on. */
+    /** Starts serving the blocks of a store. */
     void serve(BlockStore blocks) {
         store = blocks;
         environment.register(ExecutorProtocol.BLOCKS, this);
@@ -169,7 +169,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         }
     }
 
-    /** Nobody else would close what a process read that is gone. */
+    /** Closes the streams of a disconnected process, which would otherwise leak. */
     @Override
     public void onDisconnected(Peer peer) {
         streams.forEach((number, stream) -> {
@@ -197,7 +197,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         return stream;
     }
 
-    /** The driver knows of the copy before its maker goes on, and so before the maker's end. */
+    /** The driver learns of the replica before its creator continues, and so before the creator's end. */
     private void copy(BetweenExecutors.TakeCopy take, Peer sender, Answer answer) {
         try (SerializedBatches chunks =
                 new FetchedChunks(environment.connect(sender, take.port(), ExecutorProtocol.BLOCKS), take.stream())) {
@@ -206,7 +206,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
                 ExecutorProtocol.await(driver.ask(new ToDriver.TookCopy(take.block(), take.maker())), Boolean.class);
             }
             answer.give(isTaken);
-        } catch (Throwable e) { // an Error too: the maker waits
+        } catch (Throwable e) { // an Error too: the creator waits
             answer.fail(e);
         }
     }

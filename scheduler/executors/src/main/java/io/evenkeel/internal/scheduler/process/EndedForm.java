@@ -44,7 +44,7 @@ final class EndedForm implements MessageForm<ToDriver.Ended> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // what is written above
+    @SuppressWarnings("unchecked") // the types that write() wrote
     public ToDriver.Ended read(MessageInput in) throws IOException {
         TaskAttemptId attempt = AttemptForm.read(in);
         TaskMetrics metrics = FiguresForm.read(TaskMetrics.class, in);
@@ -56,7 +56,10 @@ final class EndedForm implements MessageForm<ToDriver.Ended> {
         return new ToDriver.Ended(attempt, end, metrics, rows, made == null ? List.of() : (List) made);
     }
 
-    /** An answer that finds no room fails its job; if the message were lost instead, the job would wait for ever. */
+    /**
+     * An answer that does not fit in the heap fails its job; if the message were lost instead, the job would wait for
+     * ever.
+     */
     private static EncodedRows readAnswer(MessageInput in) throws IOException {
         String codec = in.readUTF();
         int rows = in.readInt();

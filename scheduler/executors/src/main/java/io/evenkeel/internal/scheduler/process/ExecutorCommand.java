@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Starts the processes of executors: the driver's own Java and class path. Thread-safe. */
 final class ExecutorCommand {
 
-    /** Options of the driver that are right for an executor, too: how to compile, to log, and to read texts and times. */
+    /** Options of the driver that apply to an executor, too: how to compile, to log, and to read text and times. */
     private static final List<String> SHARED = List.of(
             "-XX:",
             "--add-opens=",
@@ -41,7 +41,7 @@ final class ExecutorCommand {
             "-Djdk.",
             "-Dio.netty.");
 
-    /** And those of them that are not: the heap's size, and files that it writes. */
+    /** The exceptions among them: the heap size, and files that the driver writes. */
     private static final Pattern OWN =
             Pattern.compile("-XX:.*(?:Heap|OnError|OnOutOfMemory|AtExit|FlightRecording|ErrorFile|LogFile|PidFile).*");
 
@@ -81,7 +81,7 @@ final class ExecutorCommand {
         return builder.start();
     }
 
-    /** The archive of classes that {@code bin/evenkeel} has made for executors, in place of the driver's. */
+    /** Returns the class data archive that {@code bin/evenkeel} has created for executors, in place of the driver's. */
     private static String ofExecutors(String option) {
         if (option.startsWith(ARCHIVE)) {
             String own = option.replaceFirst("\\.jsa$", "-executors.jsa");
@@ -90,7 +90,7 @@ final class ExecutorCommand {
         return option;
     }
 
-    /** Tells a new process all that it must know; the pipe stays open as long as the driver lives. */
+    /** Sends a new process its startup parameters; the pipe stays open as long as the driver lives. */
     void greet(Process process, ExecutorId id, String endpoint, Secret secret, int port) {
         try {
             ObjectOutputStream out = new ObjectOutputStream(process.getOutputStream());

@@ -29,14 +29,14 @@ import java.io.ObjectInputStream;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The process of one executor. It reads how it starts from its standard input, which the driver keeps open as long as it lives: its
- * end is the driver's.
+ * The process of one executor. It reads its startup parameters from its standard input, which the driver keeps open as
+ * long as it lives: the end of that input means that the driver has ended.
  */
 public final class ExecutorProcess {
 
     private ExecutorProcess() {}
 
-    /** Runs tasks until the driver ends, or says that it is enough. */
+    /** Runs tasks until the driver ends, or stops it. */
     public static void main(String[] arguments) throws Exception {
         InputStream fromDriver = System.in;
         System.setIn(InputStream.nullInputStream());
@@ -53,7 +53,7 @@ public final class ExecutorProcess {
     }
 
     private static ExecutorStart read(InputStream in) throws IOException, ClassNotFoundException {
-        // Not closed: more of the stream is waited for.
+        // Not closed: the process waits for the end of this stream.
         ObjectInputStream objects = new ObjectInputStream(in);
         return (ExecutorStart) objects.readObject();
     }
@@ -61,16 +61,16 @@ public final class ExecutorProcess {
     private static void endWith(InputStream driver, ProcessEnd end) {
         try {
             while (driver.read() >= 0) {
-                // it says nothing more
+                // the driver sends nothing more
             }
         } catch (IOException e) {
-            // as gone as if it had ended
+            // treated like the end of the stream
         }
         end.come();
     }
 
     private static void run(ExecutorStart start, ProcessEnd end) throws IOException {
-        // What Netty says while it starts would have the logs made ready, which takes longer than all else here.
+        // Netty's startup messages would initialize logging, which takes longer than everything else here.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         ClassLoader engine = ExecutorProcess.class.getClassLoader();
         ClassLoader loader = start.program() == null ? engine : start.program().loader(engine);
@@ -110,7 +110,7 @@ public final class ExecutorProcess {
                         attempt -> Boolean.TRUE.equals(
                                 ExecutorProtocol.await(driver.ask(new ToDriver.MayCommit(attempt)), Boolean.class)),
                         slots));
-        // Nobody else would: the driver may be gone.
+        // No other process would clean up: the driver may be gone.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> services.directories().close(), "evenkeel-cleanup"));
         exchange.serve(services.blocks());

@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
  */
 record ExecutorProcesses(int executors, int slots, ByteSize heap) {
 
-    /** The rest is for the driver, for what lies outside of heaps, and for files that are read again. */
+    /** The rest is for the driver, for off-heap memory, and for the page cache. */
     private static final double SHARE_OF_MEMORY = 0.8;
 
-    /** What settings ask for, or as much of it as a machine has; then that is told. */
+    /** Returns the configured executors, reduced with a notice if the machine is too small. */
     static ExecutorProcesses of(Configuration configuration, int processors, ByteSize memory) {
         int cores = configuration.get(LauncherSettings.EXECUTOR_CORES);
         boolean isCounted = configuration.isSet(LauncherSettings.EXECUTOR_INSTANCES);

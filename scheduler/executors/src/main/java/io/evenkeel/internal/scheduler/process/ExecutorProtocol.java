@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Who says what to whom: each message has one sender's role. Stateless. */
+/** The protocol between driver and executors: each message has one sender's role. Stateless. */
 final class ExecutorProtocol {
 
     static final String DRIVER = "driver";
@@ -21,7 +21,7 @@ final class ExecutorProtocol {
     /** The one driver of an application. */
     static final Peer THE_DRIVER = new Peer(DRIVER, "0");
 
-    /** The endpoint of an executor that takes what the driver says. */
+    /** The endpoint of an executor that receives the driver's messages. */
     static final String TASKS = "tasks";
 
     /** The endpoint of an executor that hands out blocks. */
@@ -48,7 +48,7 @@ final class ExecutorProtocol {
         }
     }
 
-    /** Waits for an answer; a refusal is thrown as it was given. */
+    /** Waits for an answer; a remote failure is rethrown with its error code. */
     static <T> @Nullable T await(CompletableFuture<@Nullable Object> answer, Class<T> type)
             throws InterruptedException {
         try {
@@ -61,7 +61,10 @@ final class ExecutorProtocol {
         }
     }
 
-    /** The same for a thread that can't throw an interrupt on: it ends as if the other side was gone. */
+    /**
+     * Waits like {@link #await} for a caller that can't throw {@code InterruptedException}: an interrupt becomes an
+     * engine exception.
+     */
     static <T> @Nullable T awaitHere(CompletableFuture<@Nullable Object> answer, Class<T> type) {
         try {
             return await(answer, type);

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new executor must know, handed over by its standard input. Immutable by convention.
+ * The startup parameters of an executor, passed through its standard input. Immutable by convention.
  *
  * @param executor its number
  * @param executors how many there are on this machine
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param secret proves that it belongs to the application
  * @param fileKey for files on local disks; null if they are not encrypted
  * @param driverPort where the driver listens
- * @param endpoint who hears it there
+ * @param endpoint the driver's endpoint for it
  * @param settings of the session
- * @param stores how files in other places are reached
- * @param program where the program's classes lie; null if that is the class path
+ * @param stores the settings of remote file systems
+ * @param program the locations of the program's classes; null if that is the class path
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over
 record ExecutorStart(

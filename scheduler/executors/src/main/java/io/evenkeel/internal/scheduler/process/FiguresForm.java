@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Records of figures in messages: whole numbers, and records of such, in the order of their components. Stateless. */
+/**
+ * The format of metrics in messages: integers and nested records of integers, in the order of their components.
+ * Stateless.
+ */
 final class FiguresForm {
 
     private FiguresForm() {}

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * The end of an executor's process: by the driver's wish, or by a function of the program, and then the driver is told which one it
- * was. Thread-safe.
+ * The end of an executor's process: at the driver's request, or by a function of the program, which is then reported to
+ * the driver. Thread-safe.
  */
 final class ProcessEnd {
 
@@ -37,7 +37,7 @@ final class ProcessEnd {
         System.exit(0);
     }
 
-    /** From now on the driver is told when somebody else ends the process. */
+    /** Starts reporting to the driver when the program ends the process. */
     void tellOfOthers(EndpointRef driver) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> look(driver), "evenkeel-exit"));
     }

@@ -48,14 +48,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs plans on executors that are processes of this machine. One that dies, or says nothing for too long, is replaced; what it held
- * is computed again. Thread-safe.
+ * Runs plans on executors that are processes of this machine. One that dies, or is silent for too long, is replaced;
+ * its data is recomputed. Thread-safe.
  */
 public final class ProcessRunner extends DriverRunner {
 
     private static final long LOOK_MILLIS = 1000;
 
-    /** So many executors in a row that end before they can take a task are enough, where no other lives. */
+    /** The number of consecutive failed starts after which the runner gives up, if no other executor is alive. */
     private static final int MOST_BAD_STARTS = 5;
 
     private final ExecutorProcesses size;
@@ -66,7 +66,7 @@ public final class ProcessRunner extends DriverRunner {
     private final int port;
     private final ExecutorCommand command;
 
-    /** The first processes. They start while this one gets ready to talk to them. */
+    /** The first processes. They start while this one sets up its RPC. */
     private final Queue<Process> begun = new ConcurrentLinkedQueue<>();
 
     private final Map<ExecutorId, RemoteExecutor> processes = new ConcurrentHashMap<>();
@@ -81,13 +81,13 @@ public final class ProcessRunner extends DriverRunner {
 
     private volatile boolean isClosing;
 
-    /** Why there are no executors, and will be none; null as long as it is tried. */
+    /** The reason why no executors can be started; null while the runner still tries. */
     private volatile @Nullable String whyNone;
 
     /**
      * Starts the executors.
      *
-     * @param way gives for the port of a process the one where others reach it
+     * @param way maps a process's port to the port at which others reach it
      */
     ProcessRunner(
             ExecutorProcesses size,
@@ -119,11 +119,11 @@ public final class ProcessRunner extends DriverRunner {
                 begun.add(command.start());
             }
         } catch (IOException e) {
-            log().debug("{} processes have started", begun.size(), e); // the next try says why
+            log().debug("{} processes have started", begun.size(), e); // the next try reports the reason
         }
     }
 
-    /** Returns before they can take tasks: the program goes on meanwhile, and its first job waits for one of them. */
+    /** Returns before they can take tasks: the program continues meanwhile, and its first job waits for one of them. */
     private void startAll() {
         for (int i = 0; i < size.executors(); i++) {
             replace();
@@ -166,7 +166,7 @@ public final class ProcessRunner extends DriverRunner {
         }
     }
 
-    /** Looks for executors that say nothing. */
+    /** Checks for executors that have missed their heartbeats. */
     private void look() {
         Duration patience = configuration().get(ProcessSettings.HEARTBEAT_TIMEOUT);
         for (RemoteExecutor executor : processes.values()) {
@@ -183,12 +183,12 @@ public final class ProcessRunner extends DriverRunner {
         if (isClosing) {
             return;
         }
-        // Its end tells more; a process that lives without its connection is of no use.
+        // The process's exit gives a better reason; a process that lives without its connection is of no use.
         var unused = watch.schedule(
                 () -> ended(executor, "its connection to the driver was closed"), LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** An executor is of no use any more; another takes its place. */
+    /** Removes a failed executor and starts a replacement. */
     private void ended(RemoteExecutor executor, String how) {
         synchronized (processes) {
             if (!processes.remove(executor.id(), executor) || isClosing) {
@@ -216,7 +216,7 @@ public final class ProcessRunner extends DriverRunner {
 
     private void replace() {
         var unused = startOne().whenComplete((ready, problem) -> {
-            if (problem instanceof IOException) { // there is no process whose end would be told
+            if (problem instanceof IOException) { // there is no process whose exit would be reported
                 whyNone = "executors can't be started: " + problem.getMessage();
                 log().warn("{}", whyNone);
                 if (executors().isEmpty()) {
@@ -240,7 +240,7 @@ public final class ProcessRunner extends DriverRunner {
         super.run(plan, action, partitions, callSite, results);
     }
 
-    /** Where others reach a process that listens on a port. */
+    /** Returns the port at which others reach a process that listens on a port. */
     int wayTo(int listening) {
         return way.applyAsInt(listening);
     }
@@ -257,7 +257,7 @@ public final class ProcessRunner extends DriverRunner {
         var unused = askCommit(attempt, executor).thenAccept(answer::give);
     }
 
-    /** Runs what calls the program's own code, which may take long. */
+    /** Runs code that calls the program's functions, which may take long. */
     void askProgram(Runnable code) {
         work.execute(code);
     }
@@ -266,7 +266,7 @@ public final class ProcessRunner extends DriverRunner {
         return blocks().isRepeatable(dataset);
     }
 
-    /** Where the other executors are, or those that hold a block. */
+    /** Returns the addresses of the other executors, or of those that hold a block. */
     List<BetweenExecutors.Place> places(ExecutorId asker, BlockId block, boolean isHeld) {
         List<BetweenExecutors.Place> places = new ArrayList<>();
         for (ExecutorId other : blocks().others(asker, block, isHeld)) {
@@ -303,7 +303,7 @@ public final class ProcessRunner extends DriverRunner {
         return AddedAmounts.decode(added, codecs());
     }
 
-    /** What a task threw, as the program's own object where that can be had. */
+    /** Returns a task's exception, as the program's own object if it can be deserialised. */
     Throwable thrown(ToDriver.Failed failed) {
         if (failed.thrown() != null) {
             try {
@@ -317,7 +317,7 @@ public final class ProcessRunner extends DriverRunner {
         return words;
     }
 
-    /** How long a process may take to end. */
+    /** Returns how long a process may take to end. */
     Duration patience(boolean inHurry) {
         Duration tasks = configuration().get(SchedulingSettings.CANCEL_TIMEOUT);
         return inHurry ? Duration.ofSeconds(3) : tasks.plusSeconds(5);

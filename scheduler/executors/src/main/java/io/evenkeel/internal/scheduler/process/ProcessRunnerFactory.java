@@ -21,7 +21,9 @@ public final class ProcessRunnerFactory implements PlanRunnerFactory {
         this(IntUnaryOperator.identity());
     }
 
-    /** @param way gives for the port of a process the one where others reach it */
+    /**
+     * @param way maps a process's port to the port at which others reach it
+     */
     ProcessRunnerFactory(IntUnaryOperator way) {
         this.way = way;
     }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.scheduler.process;
 import io.evenkeel.internal.config.Setting;
 import java.time.Duration;
 
-/** What can be set of executors that are processes. Stateless. */
+/** The settings of executor processes. Stateless. */
 final class ProcessSettings {
 
     static final Setting<Duration> HEARTBEAT_TIMEOUT = Setting.duration(

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What an executor's process keeps, as far as it has told. Thread-safe: one lock, under which nothing is sent or waited for. */
+/**
+ * The cached blocks that an executor process has reported. Thread-safe: one lock, under which nothing is sent or waited
+ * for.
+ */
 final class RemoteBlocks implements CachedBlocks {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -22,14 +25,14 @@ final class RemoteBlocks implements CachedBlocks {
     private final RemoteExecutor executor;
     private final Map<TaskAttemptId, Set<BlockId>> unpublished = new HashMap<>();
 
-    /** Those that everybody may read, with who made them. */
+    /** The published blocks, with the attempts that created them. */
     private final Map<BlockId, TaskAttemptId> published = new HashMap<>();
 
     RemoteBlocks(RemoteExecutor executor) {
         this.executor = executor;
     }
 
-    /** The executor has told of blocks that an attempt made. */
+    /** Records the blocks that an attempt has created. */
     synchronized void made(TaskAttemptId maker, Collection<BlockId> blocks) {
         if (!blocks.isEmpty()) {
             unpublished.computeIfAbsent(maker, unknown -> new LinkedHashSet<>()).addAll(blocks);
@@ -40,7 +43,7 @@ final class RemoteBlocks implements CachedBlocks {
         published.remove(block);
     }
 
-    /** Who made a block that everybody may read; null if there is none. */
+    /** Returns the attempt that created a published block; null if there is none. */
     synchronized @Nullable TaskAttemptId maker(BlockId block) {
         return published.get(block);
     }

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * An executor's process as the driver deals with it, and the endpoint that hears it. What the driver's loop asks for is sent, and
- * never waited for.
+ * The driver's handle of an executor process, and the endpoint for its messages. The requests of the driver's loop are
+ * sent, and never waited for.
  *
  * <p>Thread-safe: one lock for the attempts that run.
  */
@@ -56,7 +56,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
     @GuardedBy("this")
     private final Set<TaskAttemptId> running = new LinkedHashSet<>();
 
-    /** Those of them that have not been sent, as the program is asked for what their sources need. */
+    /** Those that have not been sent, because the program is still computing their splits. */
     @GuardedBy("this")
     private final Set<TaskAttemptId> unsent = new LinkedHashSet<>();
 
@@ -70,12 +70,12 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         this.runner = runner;
     }
 
-    /** Done when the process can take tasks. */
+    /** Returns a future that completes when the process can accept tasks. */
     CompletableFuture<ToDriver.Ready> ready() {
         return ready;
     }
 
-    /** Where other executors reach it. */
+    /** Returns the port at which other executors reach it. */
     int port() {
         return ready.join().port();
     }
@@ -84,12 +84,12 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         return process;
     }
 
-    /** How long it has said nothing. */
+    /** Returns the time since its last message. */
     Duration silence() {
         return Duration.ofNanos(System.nanoTime() - heardNanos);
     }
 
-    /** The function that has ended the process; null if none has, or nobody knows. */
+    /** Returns the function that ended the process; null if there is none or it is unknown. */
     @Nullable
     String ender() {
         return ender;
@@ -99,7 +99,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         return slots - running.size();
     }
 
-    /** What ran when the process ended. */
+    /** Returns the attempts that were running when the process ended. */
     synchronized List<TaskAttemptId> running() {
         return List.copyOf(running);
     }
@@ -206,7 +206,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         runner.report(new AttemptEnded(ended.attempt(), id, outcome, failure));
     }
 
-    /** The process is gone: says so of each attempt that ran there. */
+    /** Reports each attempt of the dead process as lost. */
     void died(String reason) {
         ready.completeExceptionally(new EngineException(ErrorCode.EXECUTOR_LOST, reason));
         for (TaskAttemptId attempt : running()) {
@@ -252,13 +252,13 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
                 send(description, description.split().get());
             } catch (RuntimeException e) {
                 refuse(attempt, e);
-            } catch (Error e) { // somebody waits for the task
+            } catch (Error e) { // a job waits for the task
                 refuse(attempt, new EngineException(ErrorCode.INTERNAL, attempt + " can't be sent: " + e, e));
             }
         });
     }
 
-    /** One at a time, so that what tasks have in common goes before those that only name it. */
+    /** One at a time, so that shared parts are sent before the tasks that only refer to them. */
     private synchronized void send(TaskDescription description, byte @Nullable [] split) {
         if (!unsent.remove(description.attempt())) {
             return; // cancelled meanwhile

@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A task on its way to an executor. What many tasks have in common is seldom in it, and travels as an object. Stateless. */
+/**
+ * A task on its way to an executor. Parts that many tasks share are seldom included, and travel as objects. Stateless.
+ */
 final class RunTaskForm implements MessageForm<ToExecutor.RunTask> {
 
     @Override
@@ -37,7 +39,7 @@ final class RunTaskForm implements MessageForm<ToExecutor.RunTask> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // what is written above
+    @SuppressWarnings("unchecked") // the types that write() wrote
     public ToExecutor.RunTask read(MessageInput in) throws IOException {
         return new ToExecutor.RunTask(
                 new JobId(in.readInt()),

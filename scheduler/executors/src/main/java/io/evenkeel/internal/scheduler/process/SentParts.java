@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one executor was sent that many tasks have in common, each part by a number, so that it is sent once. Those that were not
- * named for the longest time are forgotten on both sides. Confined to one thread.
+ * The shared task parts that one executor has received, each with a number, so that it is sent once. The least recently
+ * used are evicted on both sides. Confined to one thread.
  */
 final class SentParts {
 
     private static final int MOST = 64;
 
-    /** Parts are told apart by what they are, not by what they hold. */
+    /** Parts are compared by identity. */
     private record Part(Object value) {
 
         @Override
@@ -30,17 +30,17 @@ final class SentParts {
     private final Map<Part, Integer> numbers = new LinkedHashMap<>(16, 0.75f, true);
     private int next;
 
-    /** Whether a part has to be sent. */
+    /** Returns whether a part has to be sent. */
     boolean isNew(Object part) {
         return !numbers.containsKey(new Part(part));
     }
 
-    /** The number of a part. */
+    /** Returns the number of a part. */
     int number(Object part) {
         return numbers.computeIfAbsent(new Part(part), unknown -> next++);
     }
 
-    /** The numbers that the executor can forget; they are not given again. */
+    /** Returns the numbers that the executor can forget; they are not reused. */
     List<Integer> forgotten() {
         List<Integer> forgotten = new ArrayList<>(0);
         var parts = numbers.entrySet().iterator();

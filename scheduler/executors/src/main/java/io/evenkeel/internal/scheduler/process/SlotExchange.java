@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Borrows idle slots of other executor processes for stragglers, and lends those of this one. The driver says who is idle, and
- * slices go directly from one executor to the other.
+ * Borrows idle slots of other executor processes for stragglers, and lends those of this one. The driver reports which
+ * executors are idle, and slices go directly from one executor to the other.
  *
  * <p>Thread-safe: concurrent maps; the lent slots belong to the endpoint.
  */

@@ -29,10 +29,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Does in an executor's process what the driver says, and tells it what came of it. */
+/** Executes the driver's commands in an executor process, and reports the results. */
 final class TaskEndpoint implements Endpoint {
 
-    /** How often the driver hears that the process lives. */
+    /** The heartbeat interval. */
     private static final long BEAT_MILLIS = 1000;
 
     private final ExecutorServices services;
@@ -40,10 +40,10 @@ final class TaskEndpoint implements Endpoint {
     private final EndpointRef driver;
     private final Runnable end;
 
-    /** When each attempt began that has not ended. */
+    /** The start times of the running attempts. */
     private final Map<TaskAttemptId, Long> running = new ConcurrentHashMap<>();
 
-    /** What tasks have in common, by the driver's numbers; belongs to the endpoint. */
+    /** The parts that tasks share, by the driver's numbers; belongs to the endpoint. */
     private final Map<Integer, Object> shared = new HashMap<>();
 
     private final ScheduledExecutorService heart =
@@ -115,7 +115,7 @@ final class TaskEndpoint implements Endpoint {
         }
     }
 
-    /** On a thread of its own: tasks are waited for, and may have something to say. */
+    /** Stops on a separate thread: it waits for tasks, which may still send messages. */
     private void stop() {
         heart.shutdownNow();
         Thread stopping = new Thread(
@@ -136,7 +136,7 @@ final class TaskEndpoint implements Endpoint {
             shared.put(run.inputs(), run.outputs());
         }
         byte[] program = (byte[]) Objects.requireNonNull(shared.get(run.program()));
-        @SuppressWarnings("unchecked") // what was put in above
+        @SuppressWarnings("unchecked") // the type that was stored above
         Map<ShuffleId, List<MapStatus>> inputs =
                 (Map<ShuffleId, List<MapStatus>>) Objects.requireNonNull(shared.get(run.inputs()));
         running.put(run.attempt(), System.nanoTime());

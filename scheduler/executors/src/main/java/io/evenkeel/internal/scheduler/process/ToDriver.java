@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an executor says to the driver. Immutable by convention: arrays are handed over. */
+/** Messages from an executor to the driver. Immutable by convention: arrays are handed over. */
 sealed interface ToDriver extends Serializable {
 
     /**
@@ -30,13 +30,13 @@ sealed interface ToDriver extends Serializable {
      */
     record Ready(int port, long memoryBytes) implements ToDriver {}
 
-    /** It lives. {@code running} has what each task counted so far that runs for a while. */
+    /** A heartbeat. {@code running} has the metrics so far of each task that has run for a while. */
     record Alive(List<TaskAttemptId> waiting, Map<TaskAttemptId, TaskMetrics> running) implements ToDriver {}
 
     /**
      * An attempt has ended.
      *
-     * @param made the blocks that it made and that nobody else sees yet
+     * @param made its unpublished blocks
      */
     record Ended(TaskAttemptId attempt, End end, TaskMetrics metrics, RowCounts rows, List<BlockId> made)
             implements ToDriver {}
@@ -50,9 +50,9 @@ sealed interface ToDriver extends Serializable {
     record Answered(EncodedRows answer, Map<AccumulatorId, EncodedRows> added, TaskSplit split) implements End {}
 
     /**
-     * It gave no result.
+     * It failed.
      *
-     * @param text what was thrown, in words
+     * @param text the exception as text
      * @param thrown the same as the program's own object; null if it can't be sent
      */
     @SuppressWarnings("ArrayRecordComponent")
@@ -81,10 +81,10 @@ sealed interface ToDriver extends Serializable {
     record BroadcastPiece(
             BroadcastValue value, int pieces, @Nullable BroadcastChunk piece) implements Serializable {}
 
-    /** Asks whether the program still wants a dataset to be kept. */
+    /** Asks whether a dataset is still persisted. */
     record IsKept(NodeId dataset) implements ToDriver {}
 
-    /** Asks whether a dataset can be computed again. */
+    /** Asks whether a dataset can be recomputed. */
     record CanRepeat(NodeId dataset) implements ToDriver {}
 
     /** Asks for the other executors, or for those that hold a block. */
@@ -93,10 +93,10 @@ sealed interface ToDriver extends Serializable {
     /** Asks for the other executors that have idle slots. */
     record WhoIsIdle() implements ToDriver {}
 
-    /** Says that it took a copy of a block, and waits until that is known. */
+    /** Reports a stored replica; the sender waits for the acknowledgement. */
     record TookCopy(BlockId block, TaskAttemptId maker) implements ToDriver {}
 
-    /** A block that everybody could see is gone. */
+    /** A published block is lost. */
     record LostBlock(BlockId block) implements ToDriver {}
 
     /** A function of the program has ended the executor's JVM. */

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the driver says to an executor. Immutable by convention: arrays are shared, and nobody writes to them. */
+/** Messages from the driver to an executor. Immutable by convention: arrays are shared, and never modified. */
 sealed interface ToExecutor extends Serializable {
 
     /**
-     * An attempt is to run. What many tasks have in common is sent with the first of them, and named by a number in the others.
+     * An attempt is to run. Parts that many tasks share are sent with the first of them, and named by a number in the
+     * others.
      *
      * @param program names the stage's program
      * @param programBytes the program; null if it was sent before
-     * @param split what the partition's source needs; null if it reads shuffles only
+     * @param split the serialised split of the partition; null if it reads shuffles only
      * @param inputs names the map outputs that are read
      * @param outputs these; null if they were sent before
      * @param forget numbers that are not named any more
@@ -42,7 +43,7 @@ sealed interface ToExecutor extends Serializable {
 
     record CancelTask(TaskAttemptId attempt, String reason) implements ToExecutor {}
 
-    /** Nobody reads this output any more. */
+    /** This output is no longer read. */
     record DropOutput(MapStatus output) implements ToExecutor {}
 
     record DropBroadcast(BroadcastId broadcast) implements ToExecutor {}
@@ -53,7 +54,7 @@ sealed interface ToExecutor extends Serializable {
 
     record RemoveDataset(NodeId dataset) implements ToExecutor {}
 
-    /** Asks how many bytes of a dataset are kept: in memory, then on disk. */
+    /** Asks how many bytes of a dataset are cached: in memory, then on disk. */
     record CountKept(NodeId dataset) implements ToExecutor {}
 
     /** Asks for a thread dump. */
