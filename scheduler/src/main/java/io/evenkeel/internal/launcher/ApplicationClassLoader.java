@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a user's program. The program shares with the engine only the engine's own classes, the logging interface, the JDK, and
- * packages that the engine's methods take or give, which its jars list in {@code META-INF/evenkeel/shared-packages}. Everything else
- * comes from the program's own jars, so it can bring another version of any library the engine uses, and misses one it forgot to
- * bring. Thread-safe, like every class loader.
+ * Loads a user's program. The program shares with the engine only the engine's own classes, the logging interface, the
+ * JDK, and packages that the engine's methods accept or return, which its jars list in
+ * {@code META-INF/evenkeel/shared-packages}. Everything else comes from the program's own jars, so it can bring another
+ * version of any library the engine uses, and misses one it forgot to bring. Thread-safe, like every class loader.
  */
 public final class ApplicationClassLoader extends URLClassLoader {
 
@@ -45,8 +45,8 @@ public final class ApplicationClassLoader extends URLClassLoader {
     /**
      * @param places the program's jars and directories
      * @param files files that are resources with these names
-     * @param nativeDirectories where the program's native libraries lie
-     * @param engine loads what is shared
+     * @param nativeDirectories the directories of the program's native libraries
+     * @param engine loads the shared classes
      */
     ApplicationClassLoader(URL[] places, Map<String, Path> files, List<Path> nativeDirectories, ClassLoader engine) {
         super(places, ClassLoader.getPlatformClassLoader());
@@ -56,7 +56,7 @@ public final class ApplicationClassLoader extends URLClassLoader {
         this.shared = Stream.concat(ALWAYS_SHARED.stream(), listed(engine)).toList();
     }
 
-    /** Where it finds classes, for other processes. */
+    /** Returns its class path, for other processes. */
     public ProgramPlaces places() {
         Map<String, String> paths = new LinkedHashMap<>();
         files.forEach((name, path) -> paths.put(name, path.toAbsolutePath().toString()));
@@ -68,7 +68,7 @@ public final class ApplicationClassLoader extends URLClassLoader {
                         .toList());
     }
 
-    /** Prefixes, a line each, of each jar that has some. */
+    /** Returns the prefixes that the engine's jars list, one per line. */
     private static Stream<String> listed(ClassLoader engine) {
         try {
             return ClassPathLines.of(engine, ALSO_SHARED).stream();

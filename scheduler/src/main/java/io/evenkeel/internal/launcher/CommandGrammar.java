@@ -31,9 +31,9 @@ final class CommandGrammar {
     private CommandGrammar() {}
 
     /**
-     * A parser for one command line.
+     * Returns a parser for one command line.
      *
-     * @param commands the subcommands that modules bring along: listed here, but they read their arguments themselves
+     * @param commands the subcommands that modules provide: listed here, but they read their arguments themselves
      */
     static CommandLine create(List<Command> commands) {
         CommandSpec evenkeel = command("evenkeel")
@@ -56,7 +56,7 @@ final class CommandGrammar {
                         "Exit codes: 0 done, 1 job failed, 2 wrong usage, 3 class or jar not found, 130 or 143"
                                 + " interrupted.");
         CommandLine line = new CommandLine(evenkeel);
-        // What follows the program's name belongs to the program, whatever it looks like.
+        // Everything after the program's name belongs to the program, whatever it looks like.
         line.setStopAtPositional(true);
         line.setExpandAtFiles(false);
         line.setPosixClusteredShortOptionsAllowed(false);

@@ -46,7 +46,7 @@ public final class ConfigurationPage {
 
             """;
 
-    /** What fits into a line of 118 characters behind the indent of a list's item. */
+    /** Matches the text that fits into a line of 118 characters after a list item's indent. */
     private static final Pattern LINE = Pattern.compile("(.{1,116})(?: |$)");
 
     /** A key, with its value or a star, or a master, in a sentence. */
@@ -55,7 +55,7 @@ public final class ConfigurationPage {
 
     private ConfigurationPage() {}
 
-    /** The page, in Markdown, with a line feed at the end of each line. */
+    /** Returns the page, in Markdown, with a line feed at the end of each line. */
     public static String of(SettingCatalog catalog) {
         StringBuilder page = new StringBuilder(HEAD);
         catalog.groups().forEach((group, settings) -> {
@@ -101,7 +101,7 @@ public final class ConfigurationPage {
         return code(alias.name()) + (alias.unit().isEmpty() ? "" : " (default unit " + alias.unit() + ")");
     }
 
-    /** An item of a list, in as many lines as it needs. */
+    /** Returns an item of a list, in as many lines as it needs. */
     private static String item(String text) {
         return LINE.matcher(text).results().map(line -> line.group(1)).collect(Collectors.joining("\n  ", "* ", "\n"));
     }

@@ -10,22 +10,20 @@ import java.util.List;
  */
 public interface ExampleProgram {
 
-    /** The name it is started by: lower-case words joined by hyphens. */
+    /** Returns the name it is started by: lower-case words joined by hyphens. */
     String name();
 
-    /** One line that says what it does. */
+    /** Returns a one-line description. */
     String summary();
 
-    /**
-     * What follows the name on the command line, such as {@code INPUT OUTPUT [--overwrite]}; further lines explain it.
-     */
+    /** Returns the syntax of its arguments, such as {@code INPUT OUTPUT [--overwrite]}; further lines explain it. */
     String usage();
 
     /**
      * Runs it. Settings are found by the session builder; the launcher answers {@code --help} as the first argument
      * itself.
      *
-     * @param arguments what follows the name, as it was written
+     * @param arguments the unchanged arguments after the name
      * @param out the job's output, in UTF-8; the launcher flushes it
      * @throws UsageException if the arguments are wrong
      */

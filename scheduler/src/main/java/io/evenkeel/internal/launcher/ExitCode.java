@@ -1,6 +1,6 @@
 package io.evenkeel.internal.launcher;
 
-/** What the launcher's process ends with. An interrupted one ends with 130 or 143, which the JVM sees to. */
+/** The launcher's exit codes. For an interrupted process, the JVM exits with 130 or 143. */
 enum ExitCode {
     DONE(0),
     JOB_FAILED(1),

@@ -9,7 +9,7 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Tells a user why a program failed: what the engine says, then where in the user's own code. Confined to one thread.
+ * Reports why a program failed: the engine's message, then the location in the user's own code. Confined to one thread.
  */
 final class FailureReport {
 
@@ -51,7 +51,7 @@ final class FailureReport {
             err.println("caused by " + Credentials.redact(link.toString()));
             shortened |= printFrames(link);
         }
-        // What ran out in a task says what to do, and may be the heap of another process.
+        // A task's out-of-memory error has its own advice, and may concern the heap of another process.
         boolean isOfTask = failure instanceof EngineException engine && engine.code() == ErrorCode.OUT_OF_MEMORY;
         if (!isOfTask && chain.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
             err.println("The heap has " + Runtime.getRuntime().maxMemory() / (1 << 20)

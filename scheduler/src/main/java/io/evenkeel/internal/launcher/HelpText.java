@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a subcommand of another module says of itself when asked for help. Immutable. */
+/** The help text of another module's subcommand. Immutable. */
 record HelpText(String text) {
 
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
@@ -28,7 +28,7 @@ record HelpText(String text) {
         return new HelpText(written.toString(StandardCharsets.UTF_8));
     }
 
-    /** The flags that it names, in alphabetical order. */
+    /** Returns the flags that it names, in alphabetical order. */
     List<String> flags() {
         TreeSet<String> flags = new TreeSet<>();
         Matcher found = FLAG.matcher(text);

@@ -17,7 +17,7 @@ final class JarPaths {
     private JarPaths() {}
 
     /**
-     * The files that a list names, in its order, what a glob matches in alphabetical order, each file once.
+     * Returns the distinct files of a list in its order, with the matches of a glob in alphabetical order.
      *
      * @param list paths separated by commas, each an existing file or a glob in its last part
      * @throws LaunchException if a path does not exist or a glob matches nothing

@@ -16,7 +16,7 @@ import java.util.Properties;
 import java.util.function.Supplier;
 
 /**
- * What the launcher finds around itself. Confined to the launcher's main thread.
+ * The launcher's environment. Confined to the launcher's main thread.
  *
  * @param in standard input
  * @param out the job's output
@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  * @param properties the JVM's system properties, which hand settings to the program
  * @param catalog all settings
  * @param examples the programs that have names
- * @param commands the subcommands that modules bring along
- * @param packageFinder fetches libraries, where the distribution has what it takes; looked for when a program wants some
+ * @param commands the subcommands that modules provide
+ * @param packageFinder fetches libraries, if the distribution includes it; loaded on demand
  */
 record LaunchEnvironment(
         InputStream in,
@@ -60,7 +60,7 @@ record LaunchEnvironment(
         commands = List.copyOf(commands);
     }
 
-    /** The file with default settings, whether it exists or not; empty when not started by the start script. */
+    /** Returns the file with default settings, whether it exists or not; empty when not started by the start script. */
     Optional<Path> defaultsFile() {
         return Optional.ofNullable(variables.get(CONF_DIRECTORY)).map(directory -> Path.of(directory, DEFAULTS_FILE));
     }
@@ -73,7 +73,7 @@ record LaunchEnvironment(
         return commands.stream().filter(command -> command.name().equals(name)).findFirst();
     }
 
-    /** What a subcommand reads from and writes to. */
+    /** Returns the streams of a subcommand. */
     CommandStreams streams() {
         String columns = variables.getOrDefault(TERMINAL_COLUMNS, "");
         boolean terminal =
@@ -86,14 +86,14 @@ record LaunchEnvironment(
                 columns.matches("[1-9][0-9]{0,3}") ? Integer.parseInt(columns) : DEFAULT_COLUMNS);
     }
 
-    /** How much is told of running jobs when no setting says it: a progress bar needs a terminal. */
+    /** Returns the default verbosity of progress output: a progress bar needs a terminal. */
     ConsoleSettings.Level console() {
         return variables.getOrDefault(ERROR_TERMINAL, "").isEmpty()
                 ? ConsoleSettings.Level.LINES
                 : ConsoleSettings.Level.PROGRESS;
     }
 
-    /** Says something to the user, beside the job's output. */
+    /** Prints a message for the user to standard error. */
     void tell(String line) {
         err.println("evenkeel: " + Credentials.redact(line));
     }

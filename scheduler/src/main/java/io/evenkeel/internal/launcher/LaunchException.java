@@ -2,7 +2,7 @@ package io.evenkeel.internal.launcher;
 
 import org.jspecify.annotations.Nullable;
 
-/** A program can't be started; says why and what the launcher ends with. */
+/** A program can't be started; carries the reason and the exit code. */
 final class LaunchException extends RuntimeException {
 
     private final ExitCode exitCode;

@@ -39,7 +39,7 @@ public final class Launcher {
         this.environment = environment;
     }
 
-    /** Runs a command and ends the JVM with its exit code; after success the program's own threads may go on. */
+    /** Runs a command and ends the JVM with its exit code; after success the program's own threads may continue. */
     public static void main(String[] arguments) {
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         PrintStream out = new PrintStream(
@@ -83,7 +83,10 @@ public final class Launcher {
         return exitCode;
     }
 
-    /** With flags in place of the words that people try first: {@code help}, {@code help submit}, {@code version}. */
+    /**
+     * Returns the arguments with flags in place of the words that people try first: {@code help}, {@code help submit},
+     * {@code version}.
+     */
     private static String[] withFlags(String[] given) {
         String first = given.length == 0 ? "" : given[0];
         if (first.equals("version") && given.length == 1) {
@@ -97,7 +100,7 @@ public final class Launcher {
         return given;
     }
 
-    /** Runs a command, on Spark where it is for there; what the launcher itself finds wrong is told. */
+    /** Runs a command, on Spark if it targets Spark, and reports the launcher's own errors. */
     private ExitCode parseAndRun(String[] arguments) {
         try {
             Optional<SparkSubmission> onSpark = SparkSubmission.of(environment, arguments);
@@ -106,7 +109,7 @@ public final class Launcher {
             environment.tell(String.valueOf(e.getMessage()));
             return e.exitCode();
         } catch (EngineException e) {
-            // Of the launcher itself: a program's failures are dealt with where it is run.
+            // The launcher's own error: a program's failures are handled where it is run.
             environment.tell(String.valueOf(e.getMessage()));
             return ExitCode.WRONG_USAGE;
         }
@@ -171,7 +174,7 @@ public final class Launcher {
         return ExitCode.WRONG_USAGE;
     }
 
-    /** What is wrong, with the nearest known name if it is about one. */
+    /** Returns the error message, with the nearest known name if a name is unknown. */
     private static String complaint(ParameterException problem) {
         if (!(problem instanceof UnmatchedArgumentException unmatched)
                 || unmatched.getUnmatched().isEmpty()) {

@@ -6,7 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Reads a path as it is written on the command line, also one that Spark's users write as an address. */
+/** Reads a path as it is written on the command line, also one that Spark's users write as a URI. */
 final class LocalPath {
 
     private static final Pattern ELSEWHERE = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]+://.*");
@@ -14,9 +14,9 @@ final class LocalPath {
     private LocalPath() {}
 
     /**
-     * The path of {@code dir/name}, {@code file:///dir/name} or {@code local:/dir/name}.
+     * Returns the path of {@code dir/name}, {@code file:///dir/name} or {@code local:/dir/name}.
      *
-     * @throws LaunchException if it is none, or that of another machine
+     * @throws LaunchException if it is invalid or remote
      */
     static Path of(String text) {
         try {

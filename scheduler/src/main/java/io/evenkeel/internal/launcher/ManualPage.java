@@ -32,7 +32,7 @@ final class ManualPage {
     private ManualPage() {}
 
     /**
-     * The page in the language of {@code man}.
+     * Returns the page in {@code man} format.
      *
      * @param version names the release below each page
      */

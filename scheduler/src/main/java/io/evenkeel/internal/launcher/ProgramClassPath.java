@@ -18,13 +18,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Where a program's classes and files come from. Immutable.
+ * The class path and files of a program. Immutable.
  *
  * @param jar the program's own
- * @param before jars and directories whose classes count before those of the jar
- * @param behind jars whose classes count after it
+ * @param before jars and directories whose classes have precedence over those of the jar
+ * @param behind jars whose classes are searched after it
  * @param files files that are found as resources by these names, before all others
- * @param nativeDirectories where native libraries lie
+ * @param nativeDirectories the directories of native libraries
  */
 record ProgramClassPath(
         Path jar, List<Path> before, List<Path> behind, Map<String, Path> files, List<Path> nativeDirectories) {
@@ -38,16 +38,16 @@ record ProgramClassPath(
         nativeDirectories = List.copyOf(nativeDirectories);
     }
 
-    /** A jar with nothing but libraries. */
+    /** Returns the class path of a jar and its libraries. */
     static ProgramClassPath of(Path jar, List<Path> libraries) {
         return new ProgramClassPath(jar, List.of(), libraries, Map.of(), List.of());
     }
 
     /**
-     * What settings say.
+     * Returns the configured class path.
      *
-     * @param finder fetches packages; without one they are refused
-     * @param tell told of what is fetched and of what is not there
+     * @param finder fetches packages; without one they are rejected
+     * @param tell receives notices of fetched and missing entries
      * @throws LaunchException if something is missing that the program needs
      */
     static ProgramClassPath read(
@@ -62,7 +62,7 @@ record ProgramClassPath(
                 existing(configuration.get(LauncherSettings.LIBRARY_PATH), tell));
     }
 
-    /** All jars and directories, in the order in which classes are looked for. */
+    /** Returns all jars and directories, in search order. */
     List<Path> places() {
         return Stream.of(before, List.of(jar), behind).flatMap(List::stream).toList();
     }
@@ -91,7 +91,7 @@ record ProgramClassPath(
         }
     }
 
-    /** The entries of a class path as the JVM reads one, but that it is told when one is not there. */
+    /** Returns the entries of a class path as the JVM reads it, but reports missing ones. */
     private static List<Path> existing(String list, Consumer<String> tell) {
         List<Path> found = new ArrayList<>();
         for (String entry : words(list, File.pathSeparator)) {
@@ -106,7 +106,7 @@ record ProgramClassPath(
         return found;
     }
 
-    /** Files by their names, or by what follows a {@code #}. */
+    /** Returns files by their names, or by the alias after a {@code #}. */
     private static Map<String, Path> named(String list) {
         Map<String, Path> files = new LinkedHashMap<>();
         for (String entry : words(list, ",")) {

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a program's classes lie, for other processes of this machine. Immutable by convention.
+ * The locations of a program's classes, for other processes of this machine. Immutable by convention.
  *
- * @param jars and directories, as addresses
+ * @param jars and directories, as URIs
  * @param files those that are resources, by their names
- * @param nativeDirectories where its native libraries lie
+ * @param nativeDirectories the directories of its native libraries
  */
 public record ProgramPlaces(List<String> jars, Map<String, String> files, List<String> nativeDirectories)
         implements Serializable {

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** One run of a program, from its request to its exit code. Confined to the launcher's main thread. */
 final class ProgramRun {
 
-    /** What the start script gave the JVM, as it was written: compared with what the settings say. */
+    /** The values that the start script passed to the JVM, as written; they are compared with the settings. */
     private static final String APPLIED_MEMORY = "EVENKEEL_APPLIED_DRIVER_MEMORY";
 
     private static final String APPLIED_OPTIONS = "EVENKEEL_APPLIED_DRIVER_JAVA_OPTIONS";
 
-    /** What an example has no use for, as all its classes are there. */
+    /** The flags that an example does not need, because all its classes are present. */
     private static final List<SettingFlag> FOR_JARS = List.of(
             SettingFlag.JARS,
             SettingFlag.PACKAGES,
@@ -125,7 +125,7 @@ final class ProgramRun {
         return run(application.mainClassName() + " [ARGUMENTS]", () -> application.run(arguments));
     }
 
-    /** Hands the settings over to the program, by way of system properties, and says what the user should know. */
+    /** Hands the settings over to the program, by way of system properties, and prints notices. */
     private void handOver(ResolvedConfiguration resolved, String defaultName) {
         Map<String, String> values = resolved.configuration().values();
         values.forEach(environment.properties()::setProperty);
@@ -175,7 +175,7 @@ final class ProgramRun {
                 .map(origin -> origin.equals(CommandGrammar.CONF) ? origin + " " + setting.key() : origin);
     }
 
-    /** A JVM that runs already can't be given another heap; nobody shall believe it was. */
+    /** Warns that a running JVM can't be given another heap, so that the user does not assume that it was. */
     private void tellIfNotApplied(Setting<?> setting, String variable, Configuration configuration) {
         String wanted = configuration.values().get(setting.key());
         if (wanted != null && !wanted.equals(environment.variables().get(variable))) {

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import picocli.CommandLine.ParseResult;
 
 /**
- * What the command line of a command says, without judging it. Immutable.
+ * The parsed but unvalidated command line of a command. Immutable.
  *
  * @param flags the flags that are settings, in the order of the enum
  * @param pairs values of {@code --conf}, in the order they were written
  * @param propertiesFile the file of {@code --properties-file}
  * @param mainClass the class of {@code --class}
- * @param verbose whether {@code --verbose} was there
- * @param operands the first word that is no flag, and everything behind it
+ * @param verbose whether {@code --verbose} is set
+ * @param operands the first word that is not a flag, and everything after it
  */
 record RunRequest(
         Map<SettingFlag, String> flags,
@@ -62,7 +62,7 @@ record RunRequest(
         return parsed.hasMatchedOption(flag) ? Optional.of(parsed.matchedOptionValue(flag, "")) : Optional.empty();
     }
 
-    /** The layers of settings that hold for the request, the one that wins first. */
+    /** Returns the configuration that the request's layers of settings resolve to. */
     ResolvedConfiguration resolve(LaunchEnvironment environment) {
         List<ConfigurationLayer> layers = new ArrayList<>();
         flags.forEach((flag, value) -> layers.add(
@@ -78,7 +78,7 @@ record RunRequest(
         return new ConfigurationResolver(environment.catalog()).resolve(layers);
     }
 
-    /** The settings of {@code --conf}; of two with one key the later counts. */
+    /** Returns the settings of {@code --conf}; the last value of a key wins. */
     private ConfigurationLayer pairLayer() {
         Map<String, String> values = new TreeMap<>();
         for (String pair : pairs) {

@@ -102,12 +102,12 @@ enum SettingFlag {
         return flag;
     }
 
-    /** What the value is called in the help text; empty for a switch. */
+    /** Returns the value's name in the help text; empty for a switch. */
     String label() {
         return label;
     }
 
-    /** Whether it takes no value: being there sets it to true. */
+    /** Returns whether it takes no value: its presence sets it to true. */
     boolean isSwitch() {
         return label.isEmpty();
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Writes the script that completes command lines in bash and zsh. */
 final class ShellCompletion {
 
-    /** What the help text calls a value that is a file. */
+    /** The help text's labels for values that are files. */
     private static final Set<String> FILES = Set.of("PATHS", "FILE");
 
     private ShellCompletion() {}

@@ -7,8 +7,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * A flag of {@code spark-submit} that has no equal here: what to do instead, or why it can be left out. All others of Spark 3.4
- * to 4.2 are flags of {@code submit}.
+ * A flag of {@code spark-submit} that has no equivalent here: what to do instead, or why it can be left out. All others
+ * of Spark 3.4 to 4.2 are flags of {@code submit}.
  */
 enum SparkFlag {
     QUEUE("--queue", true, "there is no cluster that has queues"),
@@ -55,16 +55,16 @@ enum SparkFlag {
         this.advice = advice;
     }
 
-    /** For a grammar: no help text lists it. */
+    /** Returns a hidden option for the grammar. */
     OptionSpec option() {
         OptionSpec.Builder option = OptionSpec.builder(flag).hidden(true);
         return takesValue ? option.arity("1").type(String.class).build() : option.build();
     }
 
     /**
-     * What to tell of those that are there, in a line each.
+     * Returns a notice for each of these flags that is present.
      *
-     * @throws LaunchException if one of them can't be left out
+     * @throws LaunchException if one of them can't be ignored
      */
     static List<String> notices(ParseResult parsed) {
         List<SparkFlag> found = Arrays.stream(values())

@@ -34,7 +34,7 @@ final class SparkSubmission {
     private static final String SPARK_HOME = "SPARK_HOME";
     private static final String OWN_FAMILY = "evenkeel.";
 
-    /** Spark takes settings that begin so, and hands them to the driver; the session knows them there. */
+    /** Spark passes settings with this prefix to the driver, where the session recognizes them. */
     private static final String SPARK_FAMILY = "spark.";
 
     private static final String JARS = "--jars";
@@ -56,8 +56,8 @@ final class SparkSubmission {
                     SettingFlag::flag, flag -> flag.setting().key()));
 
     /**
-     * Libraries that Spark has in versions too old for the engine. They are taken along, and count first for the program, while
-     * Spark's classes see Spark's. So no object of theirs may pass between the two.
+     * Libraries that Spark has in versions too old for the engine. They are shipped, and have precedence for the
+     * program, while Spark's classes see Spark's. So no object of theirs may pass between the two.
      */
     private static final Pattern NEWER = Pattern.compile(
             "parquet-.*|jackson-core|kafka-clients|lz4-java|xz|commons-(compress|io|lang3|codec)"
@@ -105,7 +105,7 @@ final class SparkSubmission {
         }
     }
 
-    /** The command as one for Spark; empty if it is not to run there. */
+    /** Returns the command as a Spark submission; empty if it does not target Spark. */
     static Optional<SparkSubmission> of(LaunchEnvironment environment, String... arguments) {
         boolean runs = arguments.length > 0
                 && (arguments[0].equals(CommandGrammar.SUBMIT) || arguments[0].equals(CommandGrammar.EXAMPLE));
@@ -126,7 +126,7 @@ final class SparkSubmission {
         try {
             return JobMaster.parse(master).isSpark();
         } catch (IllegalArgumentException e) {
-            return false; // which is told as for any other master
+            return false; // reported as for any other master
         }
     }
 
@@ -146,7 +146,7 @@ final class SparkSubmission {
         return value(MASTER).orElseGet(() -> own().get(key));
     }
 
-    /** The engine's settings of flags and files, the flags' last. */
+    /** Returns the engine's settings of flags and files, the flags' last. */
     private Map<String, String> own() {
         Map<String, String> own = new LinkedHashMap<>();
         environment.defaultsFile().filter(Files::exists).ifPresent(file -> addOwn(file, own));
@@ -187,7 +187,7 @@ final class SparkSubmission {
         }
     }
 
-    /** What is started. */
+    /** Returns the command line to start. */
     List<String> command() {
         Path home = home();
         List<String> command = new ArrayList<>(start(home));
@@ -278,7 +278,10 @@ final class SparkSubmission {
         return Path.of(home);
     }
 
-    /** The script of an installed Spark, which also finds Hadoop's settings; without it what the script would start. */
+    /**
+     * Returns the script of an installed Spark, which also finds Hadoop's settings; without it, the command that the
+     * script would start.
+     */
     private List<String> start(Path home) {
         Path script = home.resolve("bin/spark-submit");
         if (Files.isExecutable(script)) {
@@ -303,8 +306,8 @@ final class SparkSubmission {
     }
 
     /**
-     * The engine with its libraries, without those where Spark's will do. Of Hadoop's, and of the stores that it reaches, Spark has
-     * what its cluster needs.
+     * Returns the engine's jars with its libraries, without those where Spark's will do. Of Hadoop's, and of the stores
+     * that it reaches, Spark has what its cluster needs.
      */
     private List<Path> engineJars(Path sparkJars) {
         Set<String> brought = new LinkedHashSet<>(OTHER_LOGS);
