@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An attempt has ended. Immutable.
  *
- * @param failure why it gave no result; null if it gave one
+ * @param failure its failure; null if it succeeded
  */
 public record AttemptEnded(
         TaskAttemptId attempt,

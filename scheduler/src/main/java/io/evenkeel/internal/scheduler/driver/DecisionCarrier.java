@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what the scheduler decides: starts and cancels attempts, answers commits, hands results to jobs, deletes
- * outputs nobody reads, and tells the event bus.
+ * Carries out the scheduler's decisions: starts and cancels attempts, answers commits, hands results to jobs, deletes
+ * unused outputs, and publishes events.
  *
  * <p>Confined to the driver's loop.
  */
@@ -85,12 +85,12 @@ final class DecisionCarrier {
         executors.put(executor.id(), executor);
     }
 
-    /** Those that live. */
+    /** Returns the live executors. */
     List<ExecutorHandle> executors() {
         return List.copyOf(executors.values());
     }
 
-    /** The executors that keep persisted partitions which a task reads. */
+    /** Returns the executors that cache partitions which a task reads. */
     Set<ExecutorId> holders(StageId stage, TaskReadSpec task) {
         Set<ExecutorId> holders = new LinkedHashSet<>();
         for (BlockId block : stages.kept(stage, task)) {
@@ -99,12 +99,12 @@ final class DecisionCarrier {
         return holders;
     }
 
-    /** Whether any attempt runs. */
+    /** Returns whether any attempt runs. */
     boolean isBusy() {
         return !attempts.isEmpty();
     }
 
-    /** Tells now and then how far attempts are. */
+    /** Periodically publishes the progress of attempts. */
     void tellProgress() {
         attempts.tellProgress(executors);
     }
@@ -138,7 +138,7 @@ final class DecisionCarrier {
         commits.put(attempt, answer);
     }
 
-    /** An attempt ended: what it brought is kept until the scheduler has said what becomes of it. */
+    /** Retains the result of a finished attempt until the scheduler has accepted or rejected it. */
     void ended(AttemptEnded ended) {
         attempts.ended(ended);
         TaskAttemptId attempt = ended.attempt();
@@ -155,7 +155,7 @@ final class DecisionCarrier {
         }
     }
 
-    /** Nobody reads a shuffle any more. */
+    /** Releases a shuffle that is no longer read. */
     void released(ShuffleId shuffle) {
         counts.released(shuffle);
         blocks.released(shuffle);
@@ -215,7 +215,7 @@ final class DecisionCarrier {
     private void launch(Decision.LaunchTask launch) {
         ExecutorHandle executor = executors.get(launch.executor());
         if (executor == null) {
-            return; // lost meanwhile; the scheduler hears of that next
+            return; // lost meanwhile; the scheduler learns of that next
         }
         attempts.started(launch);
         launchedFor.put(launch.attempt(), launch.job());

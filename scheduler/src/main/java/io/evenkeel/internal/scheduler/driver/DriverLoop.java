@@ -50,7 +50,7 @@ final class DriverLoop implements AutoCloseable {
     /** Belongs to the loop's thread, as all below. */
     private SchedulerCore scheduler;
 
-    /** What the scheduler failed with, whose state can't be trusted since. */
+    /** The scheduler's failure, after which its state can't be trusted. */
     private @Nullable Throwable failure;
 
     private int failures;
@@ -69,7 +69,7 @@ final class DriverLoop implements AutoCloseable {
         thread.start();
     }
 
-    /** Hands the loop a message; when the loop has ended, whoever waits for an answer is refused at once. */
+    /** Sends the loop a message; if the loop has ended, a request is rejected at once. */
     void tell(DriverMessage message) {
         messages.add(message);
         if (stopped) {
@@ -77,7 +77,7 @@ final class DriverLoop implements AutoCloseable {
         }
     }
 
-    /** Nobody takes messages any more: who asks something in those that are left must not wait. */
+    /** Rejects the requests that remain after the loop has ended, so that their senders do not wait. */
     private void refuseWaiting() {
         for (DriverMessage left = messages.poll(); left != null; left = messages.poll()) {
             refuse(left, ErrorCode.SESSION_CLOSED, "the session is closed");
@@ -103,7 +103,7 @@ final class DriverLoop implements AutoCloseable {
         }
     }
 
-    /** The same without waiting. */
+    /** Asks whether an attempt may publish, without waiting. */
     CompletableFuture<Boolean> askCommit(TaskAttemptId attempt, ExecutorId executor) {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         tell(new DriverMessage.MayCommit(attempt, executor, answer));
@@ -147,8 +147,8 @@ final class DriverLoop implements AutoCloseable {
     }
 
     /**
-     * Ends all jobs, and has a new scheduler begin with nothing but the executors: what jobs to come need of shuffles is written
-     * anew.
+     * Ends all jobs, and starts a new scheduler with only the executors: later jobs recompute the shuffles that they
+     * need.
      */
     private void beginAgain(Throwable cause) {
         boolean isShort = cause instanceof OutOfMemoryError;

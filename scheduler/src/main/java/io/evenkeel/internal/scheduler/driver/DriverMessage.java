@@ -7,10 +7,10 @@ import io.evenkeel.internal.scheduler.job.RunningJob;
 import io.evenkeel.internal.scheduler.task.SchedulerEvent;
 import java.util.concurrent.CompletableFuture;
 
-/** What other threads tell the driver's loop. */
+/** A message from another thread to the driver's loop. */
 sealed interface DriverMessage {
 
-    /** Something the scheduler alone deals with. */
+    /** An event that only the scheduler handles. */
     record Event(SchedulerEvent event) implements DriverMessage {}
 
     record Submit(RunningJob job, PlannedJob plan, String pool) implements DriverMessage {}
@@ -24,11 +24,11 @@ sealed interface DriverMessage {
     record MayCommit(TaskAttemptId attempt, ExecutorId executor, CompletableFuture<Boolean> answer)
             implements DriverMessage {}
 
-    /** Somebody has waited for a job for a while without any news of it. */
+    /** A thread has waited for a job for a while without any news of it. */
     record NoNews() implements DriverMessage {}
 
     record CancelAll(String reason) implements DriverMessage {}
 
-    /** The loop ends; whoever still waits is told. */
+    /** The loop ends; all waiting threads are notified. */
     record Stop() implements DriverMessage {}
 }

@@ -61,9 +61,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs plans on executors, wherever these are: a subclass starts them, and says what becomes of them.
+ * Runs plans on executors, wherever these are: a subclass starts them, and reports their state.
  *
- * <p>Thread-safe: jobs of several threads run side by side; the state of scheduling belongs to the {@link DriverLoop}.
+ * <p>Thread-safe: jobs of several threads run concurrently; the state of scheduling belongs to the {@link DriverLoop}.
  */
 public abstract class DriverRunner implements PlanRunner {
 
@@ -98,7 +98,7 @@ public abstract class DriverRunner implements PlanRunner {
     private final boolean usesAuxiliaryStages;
     private boolean closed;
 
-    /** Makes a runner that has no executors yet. */
+    /** Creates a runner that has no executors yet. */
     protected DriverRunner(Configuration configuration, EventBus events, ClassLoader loader, AdaptiveRules rules) {
         this.configuration = configuration;
         this.events = events;
@@ -133,7 +133,7 @@ public abstract class DriverRunner implements PlanRunner {
         loop.tell(new DriverMessage.Add(executor));
     }
 
-    /** An executor is gone for good, with its tasks and all it kept; false if it was not there. */
+    /** Removes an executor that is permanently lost, with its tasks and blocks; returns false if it was unknown. */
     protected final boolean lost(ExecutorId executor, String reason) {
         if (executors.remove(executor) == null) {
             return false;
@@ -153,7 +153,7 @@ public abstract class DriverRunner implements PlanRunner {
         return loop.mayCommit(attempt, executor);
     }
 
-    /** The same without waiting. */
+    /** Asks whether an attempt may publish, without waiting. */
     protected final CompletableFuture<Boolean> askCommit(TaskAttemptId attempt, ExecutorId executor) {
         return loop.askCommit(attempt, executor);
     }
@@ -171,17 +171,17 @@ public abstract class DriverRunner implements PlanRunner {
         return selector;
     }
 
-    /** What executors keep of persisted datasets. */
+    /** Returns the cached blocks of all executors. */
     protected final ExecutorBlocks blocks() {
         return blocks;
     }
 
-    /** The values that executors fetch. */
+    /** Returns the values that executors fetch. */
     protected final DriverBroadcasts broadcasts() {
         return broadcasts;
     }
 
-    /** The executors that live. */
+    /** Returns the live executors. */
     public final List<ExecutorId> executors() {
         return executors.keySet().stream().sorted().toList();
     }
@@ -194,7 +194,7 @@ public abstract class DriverRunner implements PlanRunner {
             CallSite callSite,
             ResultHandler<R> results) {
         JobId id = new JobId(nextJob.getAndIncrement());
-        @SuppressWarnings("unchecked") // the plan's rows are T, as the dataset's type says
+        @SuppressWarnings("unchecked") // the plan's rows are T, as the dataset's type declares
         PartitionAction<Object, Object> untyped = (PartitionAction<Object, Object>) (PartitionAction<?, ?>) action;
         PlannedJob planned;
         synchronized (planner) {
@@ -215,7 +215,7 @@ public abstract class DriverRunner implements PlanRunner {
                     .join();
         } finally {
             release(() -> planner.forget(job.resultStage()));
-            Reference.reachabilityFence(plan); // its shuffles are released when nobody holds it any more
+            Reference.reachabilityFence(plan); // its shuffles are released when it becomes unreachable
             events.awaitTold();
         }
     }
@@ -389,11 +389,11 @@ public abstract class DriverRunner implements PlanRunner {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the JVM is going down, and the hook runs or has run
+            // the JVM is shutting down, and the hook runs or has run
         }
     }
 
-    /** Also where another thread is at it already, and waits for tasks. */
+    /** Shuts down quickly, even if another thread is already shutting down and waits for tasks. */
     private void shutDownSoon() {
         executors.values().forEach(ExecutorHandle::hurry);
         shutDown();

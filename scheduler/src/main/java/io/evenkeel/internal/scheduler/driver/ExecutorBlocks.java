@@ -25,11 +25,11 @@ import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * The blocks of all executors, as the driver sees them: which attempt's blocks are published, which datasets
- * are kept at all, and who holds what.
+ * The blocks of all executors, as the driver sees them: which attempt's blocks are published, which datasets are still
+ * persisted, and which executor holds which block.
  *
- * <p>Of a block there is one version: the first that is published. Another attempt's is dropped while that one is there,
- * so that rows which can't be repeated are not read in two versions.
+ * <p>A block has one version: the first that is published. Another attempt's is dropped while that one exists, so that
+ * indeterminate rows are not read in two versions.
  *
  * <p>Thread-safe: concurrent maps, and one lock for the decision whether a block is published.
  */
@@ -37,13 +37,13 @@ public final class ExecutorBlocks {
 
     private final Map<ExecutorId, CachedBlocks> stores = new ConcurrentHashMap<>();
 
-    /** Where attempts run whose end was not heard of yet. */
+    /** The executors of the attempts whose end has not been reported yet. */
     private final Map<TaskAttemptId, ExecutorId> running = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final RoaringBitmap unpersisted = new RoaringBitmap();
 
-    /** Datasets of which nothing else is left than the blocks. */
+    /** Datasets that can't be recomputed: only their blocks remain. */
     @GuardedBy("this")
     private final RoaringBitmap unrepeatable = new RoaringBitmap();
 
@@ -65,7 +65,7 @@ public final class ExecutorBlocks {
         stores.put(executor, store);
     }
 
-    /** An executor is gone with its blocks, and so are copies elsewhere of what its attempts were making. */
+    /** Removes an executor's blocks, and the replicas of its attempts' unpublished blocks. */
     void lost(ExecutorId executor) {
         CachedBlocks store = stores.remove(executor);
         if (store != null) {
@@ -83,7 +83,7 @@ public final class ExecutorBlocks {
         running.put(attempt, executor);
     }
 
-    /** The attempt is the one that counts: everybody may see its blocks. */
+    /** Publishes the blocks of an accepted attempt. */
     void accepted(TaskAttemptId attempt) {
         Set<BlockId> made = new LinkedHashSet<>();
         stores.values().forEach(store -> made.addAll(store.unpublished(attempt)));
@@ -133,7 +133,7 @@ public final class ExecutorBlocks {
         dependents.remove(shuffle);
     }
 
-    /** The attempt is over: what it made and was not published goes. */
+    /** Discards the unpublished blocks of a finished attempt. */
     void settled(TaskAttemptId attempt) {
         running.remove(attempt);
         stores.values().forEach(store -> store.discard(attempt));
@@ -151,17 +151,17 @@ public final class ExecutorBlocks {
         unrepeatable.add(dataset.value());
     }
 
-    /** Whether a dataset's blocks can be computed again when they are lost. */
+    /** Returns whether a dataset's lost blocks can be recomputed. */
     public synchronized boolean isRepeatable(NodeId dataset) {
         return !unrepeatable.contains(dataset.value());
     }
 
-    /** Whether the program still wants this dataset to be kept. */
+    /** Returns whether the dataset is still persisted. */
     public synchronized boolean isKept(NodeId dataset) {
         return !unpersisted.contains(dataset.value());
     }
 
-    /** The executors that hold a block for everybody to read. */
+    /** Returns the executors that have published a block. */
     List<ExecutorId> holders(BlockId block) {
         return stores.entrySet().stream()
                 .filter(store -> store.getValue().isPublished(block))
@@ -170,7 +170,7 @@ public final class ExecutorBlocks {
                 .toList();
     }
 
-    /** How many partitions of a dataset are kept somewhere. */
+    /** Returns the number of a dataset's partitions that are cached on any executor. */
     int kept(NodeId dataset, int partitions) {
         BitSet kept = new BitSet();
         for (int i = 0; i < partitions; i++) {
@@ -191,7 +191,7 @@ public final class ExecutorBlocks {
         return stores.values().stream().anyMatch(store -> store.isPublished(id));
     }
 
-    /** What all executors keep of a dataset: bytes in memory, then bytes on disk. */
+    /** Returns a dataset's cached size on all executors: bytes in memory, then bytes on disk. */
     long[] keptBytes(NodeId dataset) {
         long[] bytes = new long[2];
         for (CachedBlocks store : stores.values()) {
@@ -203,8 +203,8 @@ public final class ExecutorBlocks {
     }
 
     /**
-     * The executors other than one that hold a block for everybody to read, or, if {@code holding} is false, all others. It begins at
-     * another place for every block, so that no executor gets all the copies.
+     * Returns the other executors that have published a block or, if {@code holding} is false, all others. The list is
+     * rotated for each block, so that no executor gets all the replicas.
      */
     public List<ExecutorId> others(ExecutorId self, BlockId block, boolean holding) {
         List<ExecutorId> found = new ArrayList<>();

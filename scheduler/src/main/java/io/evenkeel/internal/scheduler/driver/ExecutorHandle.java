@@ -13,17 +13,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An executor as the driver deals with it, wherever it runs. Thread-safe. No call waits for tasks or for another process but
+ * The driver's handle of an executor, wherever it runs. Thread-safe. No call waits for tasks or for another process but
  * {@link #close} and {@link #threadDump}.
  */
 public interface ExecutorHandle extends AutoCloseable {
 
     ExecutorId id();
 
-    /** How many tasks it runs at a time. */
+    /** Returns how many tasks it runs at a time. */
     int slots();
 
-    /** How much execution memory its tasks share. */
+    /** Returns how much execution memory its tasks share. */
     long memoryBytes();
 
     /** Starts an attempt; its end is reported, whatever happens. */
@@ -38,29 +38,29 @@ public interface ExecutorHandle extends AutoCloseable {
     /** Asks all attempts to end. */
     void cancelAll(String reason);
 
-    /** The attempts that wait for something at this moment, as far as is known. */
+    /** Returns the attempts that are known to be waiting now. */
     List<TaskAttemptId> waiting();
 
-    /** What an attempt counted so far, that was launched so long ago; null if that is not known. */
+    /** Returns the metrics so far of an attempt that was launched this long ago; null if they are unknown. */
     @Nullable
     TaskMetrics progress(TaskAttemptId attempt, long nanos);
 
     /** Returns the threads of its JVM. Not for the driver's loop: it may wait some seconds. */
     ThreadDump threadDump();
 
-    /** Deletes a map output that nobody reads any more. */
+    /** Deletes a map output that is no longer read. */
     void drop(MapStatus output) throws IOException;
 
-    /** Gives up its copy of a broadcast value. */
+    /** Drops its copy of a broadcast value. */
     void drop(BroadcastId broadcast);
 
-    /** What it keeps of persisted datasets. */
+    /** Returns its cached blocks. */
     CachedBlocks blocks();
 
-    /** Whether this call is made by one of its tasks. */
+    /** Returns whether the caller is one of its tasks. */
     boolean isRunningThis();
 
-    /** Has {@link #close} wait for tasks no longer than one is left in peace: the JVM is going down. */
+    /** Makes {@link #close} wait only briefly for tasks, because the JVM is shutting down. */
     void hurry();
 
     /** Ends its tasks, waits for them as long as for cancelled ones, and removes its files. Idempotent. */

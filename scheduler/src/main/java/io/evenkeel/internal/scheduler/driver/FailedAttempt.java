@@ -13,12 +13,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an attempt gave no result, as the driver's loop deals with it: no code of the program runs when it is asked. Made on the
- * thread that ran the attempt. Immutable.
+ * The failure of an attempt, for the driver's loop: its accessors run no code of the program. Created on the thread
+ * that ran the attempt. Immutable.
  *
- * @param failure what the scheduler is told
- * @param className class of what was thrown
- * @param cause what the program gets if this ends its job
+ * @param failure the failure for the scheduler
+ * @param className the exception's class
+ * @param cause the exception that the program gets if this ends its job
  * @param recordAtHand the row that the attempt failed at, as text; null if there is none
  */
 public record FailedAttempt(
@@ -27,7 +27,7 @@ public record FailedAttempt(
         Throwable cause,
         @Nullable String recordAtHand) {
 
-    /** As the attempt's own outcome says. */
+    /** Returns the failure in an attempt's outcome. */
     public static FailedAttempt of(TaskOutcome.Failed outcome) {
         Thrown thrown = outcome.thrown();
         return new FailedAttempt(
@@ -37,7 +37,7 @@ public record FailedAttempt(
                 outcome.recordAtHand());
     }
 
-    /** An attempt that was told to end and does not. */
+    /** Returns the failure of a cancelled attempt that does not end. */
     public static FailedAttempt givenUp(TaskAttemptId attempt, String function, Duration patience) {
         String message = attempt + " was cancelled and still ran " + patience.toMillis() / 1000.0
                 + " s later, in " + function
@@ -55,7 +55,7 @@ public record FailedAttempt(
         return new EventDetail.Failure(message, stackTrace, recordAtHand);
     }
 
-    /** The same for listeners. */
+    /** Returns the failure for listeners. */
     TaskProblem problem() {
         if (failure instanceof TaskFailure.FetchFailure fetch) {
             return new TaskProblem.FetchFailed(fetch.shuffle(), fetch.map(), fetch.mapExecutor(), fetch.message());

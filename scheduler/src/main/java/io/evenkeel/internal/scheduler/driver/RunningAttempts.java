@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The attempts that were started and have not ended, and the telling of both: each start is followed by exactly one end,
- * also where an executor is lost. Confined to the driver's loop.
+ * The running attempts, whose starts and ends it publishes: each start is followed by exactly one end, also where an
+ * executor is lost. Confined to the driver's loop.
  */
 final class RunningAttempts {
 
-    /** How often it is told how far attempts are. */
+    /** The interval between progress events. */
     static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
 
     /** Where and since when an attempt runs. */
@@ -44,7 +44,7 @@ final class RunningAttempts {
         events.publish(new EngineEvent.TaskStarted(launch.attempt(), launch.executor(), launch.speculative()));
     }
 
-    /** An attempt ended; of no effect if it was given up with its executor. */
+    /** An attempt ended; has no effect if it was abandoned with its executor. */
     void ended(AttemptEnded ended) {
         Run run = running.get(ended.attempt());
         if (run == null || !run.executor().equals(ended.executor())) {
@@ -77,7 +77,7 @@ final class RunningAttempts {
         return running.isEmpty();
     }
 
-    /** Tells how far attempts are that have run for a while, if that was not told just now. */
+    /** Publishes the progress of attempts that have run for a while, at most once per interval. */
     void tellProgress(Map<ExecutorId, ExecutorHandle> executors) {
         long now = System.nanoTime();
         if (running.isEmpty() || now - toldNanos < PROGRESS_INTERVAL.toNanos()) {
@@ -105,7 +105,7 @@ final class RunningAttempts {
         }
     }
 
-    /** Nobody waits for the end of any attempt any more. */
+    /** Abandons all attempts. */
     void giveUpAll(String reason) {
         Map.copyOf(running)
                 .forEach((attempt, run) -> giveUp(attempt, run.executor(), new TaskProblem.Cancelled(reason)));

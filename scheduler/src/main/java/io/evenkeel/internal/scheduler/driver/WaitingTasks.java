@@ -17,10 +17,10 @@ final class WaitingTasks {
 
     private static final long LONG_NANOS = Duration.ofMillis(300).toNanos();
 
-    /** When each was first seen to wait, of those that did at each look since. */
+    /** The time at which each attempt was first seen waiting, for those that were waiting at every check since. */
     private final Map<TaskAttemptId, Long> since = new HashMap<>();
 
-    /** Those that did not stop waiting, as far as looks can tell. */
+    /** Returns the attempts that were waiting at every check for a while. */
     Set<TaskAttemptId> look(Collection<ExecutorHandle> executors) {
         long now = System.nanoTime();
         Set<TaskAttemptId> waiting = new HashSet<>();

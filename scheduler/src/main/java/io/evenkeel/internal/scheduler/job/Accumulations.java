@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Adds to the program's accumulators what accepted attempts gathered, once per partition of a stage. Confined to the
+ * Adds to the program's accumulators the updates of accepted attempts, once per partition of a stage. Confined to the
  * driver's loop.
  */
 public final class Accumulations {
@@ -28,7 +28,7 @@ public final class Accumulations {
         this.stages = stages;
     }
 
-    /** An attempt ended and brought this; it is kept until the scheduler has said what becomes of the attempt. */
+    /** Retains the updates of a finished attempt until the scheduler has accepted or rejected it. */
     public void ended(TaskAttemptId attempt, Map<AccumulatorId, Object> added) {
         if (!added.isEmpty()) {
             pending.put(attempt, added);

@@ -14,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was decided about the reading of shuffles, for people: told to listeners once, and kept for explain(). Thread-safe: one lock. */
+/**
+ * The adaptive decisions on shuffle reads, for users: published to listeners once, and retained for explain().
+ * Thread-safe: one lock.
+ */
 public final class DecidedReads {
 
     private final EventBus events;
@@ -45,7 +48,9 @@ public final class DecidedReads {
         byShuffles.keySet().removeIf(name -> name.shuffles().contains(shuffle));
     }
 
-    /** How these shuffles are read together and why, a line each; empty if nobody has read them yet, or as planned. */
+    /**
+     * Returns how these shuffles are read together and why, a line each; empty if they are unread, or read as planned.
+     */
     public synchronized List<String> textOf(ReadSite.Name site) {
         Decision.ReadDecided decided = byShuffles.get(site);
         if (decided == null) {

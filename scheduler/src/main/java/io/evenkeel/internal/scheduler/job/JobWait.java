@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for a job and hands its answers on. A job is over only when nothing of it runs any more, so an interrupt or a
- * handler that throws cancels the job, and the wait goes on to its end. Confined to the waiting thread.
+ * handler that throws cancels the job, and the wait continues until it ends. Confined to the waiting thread.
  */
 public final class JobWait<R> {
 
@@ -31,10 +31,8 @@ public final class JobWait<R> {
     private boolean interrupted;
 
     /**
-     * Makes a wait.
-     *
-     * @param cancel asks for the job's end, with the reason
-     * @param noNews has somebody look why nothing comes
+     * @param cancel cancels the job, with the reason
+     * @param noNews asks the driver to check why nothing arrives
      */
     public JobWait(
             RunningJob job, ResultHandler<R> results, CodecRegistry codecs, Consumer<String> cancel, Runnable noNews) {
@@ -100,7 +98,7 @@ public final class JobWait<R> {
         }
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // the action gave it, and may give null
+    @SuppressWarnings({"unchecked", "NullAway"}) // the action returned it, and may return null
     private void take(RunningJob.Answer answer) {
         if (handlerFailure != null) {
             return;
@@ -112,13 +110,13 @@ public final class JobWait<R> {
                 budget.allocate(answer.rows().bytes().length);
             }
             results.accept(answer.partition(), (R) result);
-        } catch (Throwable e) { // an Error too: the job must have ended when the caller hears of it
+        } catch (Throwable e) { // an Error too: the job must have ended when the caller sees the failure
             handlerFailure = e;
             cancel.accept("its result could not be processed: " + Thrown.textOf(e));
         }
     }
 
-    /** Throws it, or gives it to be thrown: a handler throws nothing that is checked. */
+    /** Throws an error, or returns the exception to throw: a handler throws no checked exception. */
     private static RuntimeException unchecked(Throwable failure) {
         if (failure instanceof Error error) {
             throw error;

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A stage's program, serialised. One that unites many inputs is cut into parts, each for neighbouring partitions, so that
- * tasks do not all read the steps of all inputs. Immutable.
+ * A stage's program, serialised. One that unites many inputs is split into parts, each for neighbouring partitions, so
+ * that tasks do not all read the steps of all inputs. Immutable.
  */
 final class ProgramBytes {
 
     /** A program with fewer steps is read in no time. */
     private static final int FEWEST_STEPS = 50;
 
-    /** What the functions of a program hold may be large, and stands in each part that has them. */
+    /** The program's functions may capture large values, which each part that has them repeats. */
     private static final long MOST_BYTES = 32 << 20;
 
     private final int partitions;
@@ -52,17 +52,17 @@ final class ProgramBytes {
                 : 1;
     }
 
-    /** The first partition of a part. */
+    /** Returns the first partition of a part. */
     private int first(int part, int count) {
         return (int) (((long) part * partitions + count - 1) / count);
     }
 
-    /** The program for the task of a partition; one array for all that read the same. */
+    /** Returns the program for the task of a partition; one array for all that read the same. */
     byte[] of(int partition) {
         return parts.get((int) ((long) partition * parts.size() / partitions));
     }
 
-    /** The accumulators that the functions add to, each once. */
+    /** Returns the accumulators that the functions add to, each once. */
     List<Accumulator> accumulators() {
         return accumulators;
     }

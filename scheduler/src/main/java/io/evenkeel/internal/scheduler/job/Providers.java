@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** What modules on the class path bring for drivers and executors. Stateless. */
+/** The services that modules on the class path provide for drivers and executors. Stateless. */
 public final class Providers {
 
     private Providers() {}

@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the loop tells the thread that waits for a job: answers of partitions as they are accepted, and the end.
+ * The messages from the loop to the thread that waits for a job: answers of partitions as they are accepted, and the
+ * end.
  *
  * <p>Thread-safe: a queue, filled by the loop.
  */
@@ -30,7 +31,7 @@ public final class RunningJob {
 
     public record Answer(PartitionIndex partition, EncodedRows rows) implements News {}
 
-    /** An answer that was dropped, since there would be too many bytes with it. */
+    /** An answer that was dropped because it would exceed the maximum result size. */
     public record TooLarge(long bytes) implements News {}
 
     /** Accumulators that wait for the program's own functions to merge what was added. */
@@ -62,7 +63,7 @@ public final class RunningJob {
         this.maxResultBytes = maxResultBytes;
     }
 
-    /** A job that begins now. */
+    /** Returns a job that begins now. */
     public static RunningJob of(PlannedJob planned, CallSite callSite, Configuration configuration) {
         return new RunningJob(
                 planned.graph().job(),
@@ -80,7 +81,7 @@ public final class RunningJob {
         return resultStage;
     }
 
-    /** The action and its call site. */
+    /** Returns the action and its call site. */
     public String description() {
         return description;
     }
@@ -93,7 +94,7 @@ public final class RunningJob {
         return startNanos;
     }
 
-    /** Hands on an accepted answer, unless it is too much. What tasks add to accumulators does not count. */
+    /** Hands on an accepted answer, unless it exceeds the limit. Accumulator updates do not count. */
     public void answer(PartitionIndex partition, EncodedRows rows) {
         if (fits(rows)) {
             tell(new Answer(partition, rows));
@@ -130,7 +131,7 @@ public final class RunningJob {
         news.add(item);
     }
 
-    /** Waits for the next item so long; null if there was none. */
+    /** Waits up to this long for the next item; returns null if there is none. */
     @Nullable
     public News next(long millis) throws InterruptedException {
         return news.poll(millis, TimeUnit.MILLISECONDS);

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Gathers what map tasks counted, of the outputs that the scheduler accepted, and tells of hot keys when a shuffle is
- * written. Confined to the driver's loop.
+ * Aggregates the statistics of accepted map outputs, and reports hot keys when a shuffle is written. Confined to the
+ * driver's loop.
  */
 public final class ShuffleCounts {
 
@@ -36,7 +36,7 @@ public final class ShuffleCounts {
     private final Map<ShuffleId, ShuffleStatistics> shuffles = new HashMap<>();
     private final Map<StageId, ShuffleId> writers = new HashMap<>();
 
-    /** Keys as texts, by their hash: the program's classes were asked for them in tasks, and are not in the loop. */
+    /** Keys as strings, by their hash. Tasks format them, so that the loop never calls the program's classes. */
     private final Map<ShuffleId, Map<Long, String>> names = new HashMap<>();
 
     public ShuffleCounts(EventBus events, SketchSettings settings) {
@@ -44,7 +44,7 @@ public final class ShuffleCounts {
         this.settings = settings;
     }
 
-    /** An attempt brought this; it counts if its output is accepted. */
+    /** Retains an attempt's statistics, which count if its output is accepted. */
     public void ended(TaskAttemptId attempt, MapStatistics statistics) {
         ended.put(attempt, statistics);
     }
@@ -72,12 +72,12 @@ public final class ShuffleCounts {
         }
     }
 
-    /** Keys that share a hash are counted as one; which of them is named does not depend on who comes first. */
+    /** Keys that share a hash are counted as one; which of them is named does not depend on the order of arrival. */
     private static String first(String one, String other) {
         return one.compareTo(other) <= 0 ? one : other;
     }
 
-    /** What is known of a shuffle; nothing before its first output was accepted. */
+    /** Returns a shuffle's statistics; empty before its first output is accepted. */
     public Optional<ShuffleStatistics> find(ShuffleId shuffle) {
         return Optional.ofNullable(shuffles.get(shuffle));
     }

@@ -32,7 +32,7 @@ public final class StageBytes {
 
     private final Map<StageId, Entry> entries = new HashMap<>();
 
-    /** Keeps a stage; one that is known already is kept as it was. */
+    /** Adds a stage, unless it is already known. */
     public void add(PlannedStage stage) {
         StageId id = stage.spec().id();
         synchronized (this) {
@@ -52,12 +52,12 @@ public final class StageBytes {
         entries.remove(id);
     }
 
-    /** The serialised program for the task of one partition, as it was planned. */
+    /** Returns the serialised program for the task of one partition, as it was planned. */
     public byte[] program(StageId id, int partition) {
         return entry(id).bytes().of(partition);
     }
 
-    /** How much stack a task may need; 0 for what any thread has. */
+    /** Returns the stack size that a task may need; 0 for the default. */
     public long stackBytes(StageId id) {
         return entry(id).stackBytes();
     }
@@ -66,7 +66,7 @@ public final class StageBytes {
         return entry(id).name();
     }
 
-    /** Gives the serialised split of one partition when it is asked; null if it reads shuffles only. */
+    /** Returns a lazy supplier of one partition's serialised split, which is null if it reads shuffles only. */
     public Supplier<byte @Nullable []> split(StageId id, int partition) {
         StageProgram program = entry(id).program();
         if (program.steps().stream().noneMatch(step -> step instanceof Step.SourceStep)) {
@@ -93,12 +93,12 @@ public final class StageBytes {
         return blocks;
     }
 
-    /** The program's accumulators that the functions of a stage add to. */
+    /** Returns the program's accumulators that the functions of a stage add to. */
     public List<Accumulator> accumulators(StageId id) {
         return entry(id).bytes().accumulators();
     }
 
-    /** What a task of a stage added to accumulators, for listeners: the numbers. */
+    /** Returns a task's numeric accumulator updates, for listeners. */
     public List<AccumulatorUpdate> updates(StageId id, Map<AccumulatorId, Object> added) {
         if (added.isEmpty()) {
             return List.of();

@@ -27,7 +27,7 @@ public final class StageExplanation {
      *
      * @param remarks returns the text to print after a node
      * @param readings how shuffles were read so far
-     * @param runner knows what is kept of persisted datasets
+     * @param runner reports the cached state of persisted datasets
      */
     public static String of(
             PlanNode plan,

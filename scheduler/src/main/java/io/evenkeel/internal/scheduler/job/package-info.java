@@ -1,4 +1,4 @@
-/** What the driver keeps of a job while tasks run, wherever these run. */
+/** The driver's state of a job while its tasks run, wherever they run. */
 @NullMarked
 package io.evenkeel.internal.scheduler.job;
 

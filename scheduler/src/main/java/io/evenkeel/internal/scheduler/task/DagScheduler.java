@@ -26,15 +26,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which stages run: those that an unfinished job needs, as soon as their inputs are complete. Confined to the scheduler's
- * thread.
+ * Decides which stages run: those that an unfinished job needs, as soon as their inputs are complete. Confined to the
+ * scheduler's thread.
  *
- * <p>Nothing here remembers what waits for what. After every event {@link #reconcile} works out from the map outputs that
- * exist what each job still needs, starts what can start and stops what nobody needs. So there is no list of waiting
+ * <p>No waiting relationships are stored. After every event {@link #reconcile} works out from the map outputs that
+ * exist what each job still needs, starts what can start and stops what no job needs. So there is no list of waiting
  * stages that a failure could leave in a wrong state, and no event after which a job could be forgotten.
  *
  * <p>A stage asks for its inputs only while it has tasks to launch. When an executor is lost while the last tasks of a
- * stage run, these may have read all they need; their inputs are made again only if one of them says that they are gone.
+ * stage run, these may have read all they need; their inputs are recomputed only if one of them reports a fetch
+ * failure.
  */
 final class DagScheduler {
 
@@ -61,7 +62,9 @@ final class DagScheduler {
         this.decisions = decisions;
     }
 
-    /** The stages that the last {@link #reconcile} found to be needed, each with the first job that needs it. */
+    /**
+     * Returns the stages that the last {@link #reconcile} found to be needed, each with the first job that needs it.
+     */
     Map<StageState, JobId> needed() {
         return Collections.unmodifiableMap(needed);
     }
@@ -70,7 +73,7 @@ final class DagScheduler {
         return Collections.unmodifiableCollection(stages.values());
     }
 
-    /** Whether a job still names the stage; else it is an old object, and so are its attempts. */
+    /** Returns whether a job still refers to the stage; otherwise the object is stale, and so are its attempts. */
     boolean isLive(StageState stage) {
         return stages.get(stage.spec().id()) == stage;
     }
@@ -163,7 +166,7 @@ final class DagScheduler {
             }
         }
         while (startOne()) {
-            // a start may take back what other stages have done: look again
+            // a start may roll back other stages: check again
         }
         for (StageState stage : stages.values()) {
             if (stage.active() != null && !needed.containsKey(stage)) {
@@ -291,7 +294,7 @@ final class DagScheduler {
         }
     }
 
-    /** Rows that cannot be repeated are made anew as a whole, and so is everything made from them. */
+    /** Recomputes indeterminate rows as a whole, and everything derived from them. */
     private void beginAgain(MapStageState stage) {
         invalidate(stage.outputs(), stage);
         rollBackReaders(stage);
@@ -405,9 +408,9 @@ final class DagScheduler {
     }
 
     /**
-     * The same.
+     * Handles the end of an attempt.
      *
-     * @param givenUp what to say of it if it still runs
+     * @param givenUp the message for an attempt that was abandoned while it still runs
      */
     void ended(TaskAttemptId attempt, Optional<String> givenUp) {
         for (Iterator<Job.Ending> each = ending.values().iterator(); each.hasNext(); ) {

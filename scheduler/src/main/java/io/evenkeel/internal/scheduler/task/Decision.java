@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Something the scheduler wants done, to be carried out in the order given: what concerns one executor must reach it in
- * this order. Immutable.
+ * An action that the scheduler requests, to be carried out in the order given: the decisions for one executor must
+ * reach it in this order. Immutable.
  */
 public sealed interface Decision {
 
@@ -47,7 +47,7 @@ public sealed interface Decision {
     record AnswerCommit(TaskAttemptId attempt, ExecutorId executor, boolean granted, String reason)
             implements Decision {}
 
-    /** The result of this attempt is the one that counts: given exactly once per partition of a job that succeeds. */
+    /** The result of this attempt is the one that counts: emitted exactly once per partition of a job that succeeds. */
     record AcceptResult(JobId job, PartitionIndex partition, TaskAttemptId attempt) implements Decision {}
 
     /**
@@ -66,10 +66,13 @@ public sealed interface Decision {
      */
     record AcceptMapOutput(MapStatus output, boolean isNewVersion) implements Decision {}
 
-    /** Nobody is to read this output any more: its files can be deleted. May be given more than once. */
+    /** This output must no longer be read: its files can be deleted. May be emitted more than once. */
     record DropMapOutput(MapStatus output) implements Decision {}
 
-    /** Notice: it was decided how the tasks of a stage read the shuffles before it; told to each stage that reads so. */
+    /**
+     * Notice: it was decided how the tasks of a stage read the shuffles before it; emitted for each stage that reads
+     * them this way.
+     */
     record ReadDecided(StageId stage, ReadSite site, ReadPlan plan) implements Decision {}
 
     /** Notice: an executor gets no tasks for a time, as so many have failed there. */
@@ -81,17 +84,17 @@ public sealed interface Decision {
     /** Notice: an attempt of a stage has ended; attempts of its tasks may still run. */
     record StageEnded(StageId stage, StageAttempt attempt, StageOutcome outcome, String reason) implements Decision {}
 
-    /** Notice: a job does not need to run this stage, since its output, or what is made from it, is there already. */
+    /** Notice: a job does not need to run this stage, since its output, or data derived from it, already exists. */
     record StageSkipped(JobId job, StageId stage) implements Decision {}
 
-    /** Every partition of the job has been accepted. Given once; the job is forgotten. */
+    /** Every partition of the job has been accepted. Emitted once; the job is forgotten. */
     record JobSucceeded(JobId job) implements Decision {}
 
     /**
-     * The job has failed or was cancelled. Given once, when none of its tasks runs any more but those that an unfinished
-     * job needs too; the job is forgotten.
+     * The job has failed or was cancelled. Emitted once, when none of its tasks runs any more but those that an
+     * unfinished job needs too; the job is forgotten.
      *
-     * @param cause the attempt whose failure was the last straw, if there is one
+     * @param cause the attempt whose failure failed the job, if there is one
      */
     record JobFailed(JobId job, ErrorCode code, String message, Optional<TaskAttemptId> cause) implements Decision {}
 }

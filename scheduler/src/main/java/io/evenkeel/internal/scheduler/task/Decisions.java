@@ -4,7 +4,7 @@ import io.evenkeel.internal.shuffle.MapStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the machines decide about one event, in order. Confined to the scheduler's thread. */
+/** The state machines' decisions on one event, in order. Confined to the scheduler's thread. */
 final class Decisions {
 
     private List<Decision> taken = new ArrayList<>();
@@ -17,7 +17,7 @@ final class Decisions {
         outputs.forEach(output -> taken.add(new Decision.DropMapOutput(output)));
     }
 
-    /** Hands over what was decided since the last call. */
+    /** Returns and clears the decisions since the last call. */
     List<Decision> take() {
         List<Decision> all = List.copyOf(taken);
         taken = new ArrayList<>();

@@ -6,15 +6,15 @@ import io.evenkeel.internal.config.Setting;
 import java.time.Duration;
 
 /**
- * When an executor on which tasks fail gets no more of them. Immutable.
+ * The settings for excluding an executor on which tasks fail. Immutable.
  *
- * @param isEnabled whether any is left out
- * @param maxFailures so many failed tasks are enough
- * @param timeoutMillis for how long it is left out, and failures count
+ * @param isEnabled whether executors are excluded
+ * @param maxFailures the number of failed tasks that excludes one
+ * @param timeoutMillis how long it is excluded, and how long failures count
  */
 public record ExclusionSettings(boolean isEnabled, int maxFailures, long timeoutMillis) {
 
-    /** None is left out. */
+    /** Excludes no executor. */
     static final ExclusionSettings NONE = new ExclusionSettings(false, 1, 0);
 
     public static final Setting<Boolean> ENABLED = Setting.flag(

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The executors that live, and how many tasks each can take. Confined to the scheduler's thread. */
+/** The live executors, and how many tasks each can take. Confined to the scheduler's thread. */
 final class ExecutorSlots {
 
     private final Map<ExecutorId, Slots> living = new LinkedHashMap<>();
-    /** Names only, and kept for the session: a late greeting must not bring an executor back. */
+    /** Names only, and retained for the session: a late registration must not bring an executor back. */
     private final Set<ExecutorId> gone = new LinkedHashSet<>();
 
     private int free;
@@ -35,7 +35,7 @@ final class ExecutorSlots {
         }
     }
 
-    /** Says whether the executor was living until now. */
+    /** Removes an executor, and returns whether it was alive. */
     boolean lose(ExecutorId executor) {
         gone.add(executor);
         Slots slots = living.remove(executor);
@@ -50,13 +50,13 @@ final class ExecutorSlots {
         return living.containsKey(executor);
     }
 
-    /** Whether no task runs on an executor. */
+    /** Returns whether no task runs on an executor. */
     boolean isIdle(ExecutorId executor) {
         Slots slots = living.get(executor);
         return slots == null || slots.free == slots.all;
     }
 
-    /** Whether there are no other executors than these. */
+    /** Returns whether there are no other executors than these. */
     boolean areAll(Set<ExecutorId> executors) {
         return executors.containsAll(living.keySet());
     }
@@ -69,12 +69,12 @@ final class ExecutorSlots {
         return living.keySet().stream().filter(wanted).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** How many executors live. */
+    /** Returns the number of live executors. */
     int count() {
         return living.size();
     }
 
-    /** One of these that has a free slot, and is none of {@code avoided} and {@code excluded}. */
+    /** Returns one of these that has a free slot, and is none of {@code avoided} and {@code excluded}. */
     Optional<ExecutorId> chooseOf(Set<ExecutorId> wanted, Set<ExecutorId> avoided, Set<ExecutorId> excluded) {
         return wanted.stream()
                 .filter(executor -> !avoided.contains(executor) && !excluded.contains(executor))
@@ -82,7 +82,7 @@ final class ExecutorSlots {
                 .findFirst();
     }
 
-    /** How many tasks run at a time when nothing is free. */
+    /** Returns the total number of slots. */
     int slots() {
         return living.values().stream().mapToInt(slots -> slots.all).sum();
     }
@@ -100,7 +100,7 @@ final class ExecutorSlots {
         free--;
     }
 
-    /** Gives a slot back; of no effect when the executor is gone. */
+    /** Releases a slot; has no effect if the executor is gone. */
     void giveBack(ExecutorId executor) {
         Slots slots = living.get(executor);
         if (slots != null && slots.free < slots.all) {
@@ -110,8 +110,8 @@ final class ExecutorSlots {
     }
 
     /**
-     * The executor with the most free slots, never one of {@code forbidden}, and one of {@code avoided} only when nothing
-     * else is free.
+     * Returns the executor with the most free slots, never one of {@code forbidden}, and one of {@code avoided} only
+     * when nothing else is free.
      */
     Optional<ExecutorId> choose(Set<ExecutorId> forbidden, Set<ExecutorId> avoided) {
         ExecutorId best = null;

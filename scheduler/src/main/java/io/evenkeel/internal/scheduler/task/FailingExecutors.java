@@ -20,7 +20,7 @@ final class FailingExecutors {
         this.settings = settings;
     }
 
-    /** A task failed; says whether its executor is excluded for it. */
+    /** Records a task failure, and returns whether that excludes its executor. */
     boolean failed(ExecutorId executor, long nowMillis) {
         if (!settings.isEnabled()) {
             return false;

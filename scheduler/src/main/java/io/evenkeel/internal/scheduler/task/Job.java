@@ -17,7 +17,7 @@ record Job(JobId id, List<StageState> stages, ResultStageState result) {
      * @param job the job
      * @param failure what to report when they have
      * @param stillRunning these tasks; changes
-     * @param givenUp what is to be said of those that did not end; changes
+     * @param givenUp the messages on those that did not end; changes
      */
     record Ending(Job job, Decision.JobFailed failure, Set<TaskAttemptId> stillRunning, List<String> givenUp) {
 
@@ -25,7 +25,7 @@ record Job(JobId id, List<StageState> stages, ResultStageState result) {
             this(job, failure, stillRunning, new ArrayList<>());
         }
 
-        /** The failure, and the first task that did not end. */
+        /** Returns the failure, and the first task that did not end. */
         Decision.JobFailed report() {
             if (givenUp.isEmpty()) {
                 return failure;

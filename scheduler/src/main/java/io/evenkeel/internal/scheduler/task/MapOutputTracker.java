@@ -55,7 +55,7 @@ final class MapOutputTracker {
         return true;
     }
 
-    /** Whether readers see the output of just this attempt. */
+    /** Returns whether readers see the output of just this attempt. */
     boolean isRegistered(MapStatus status) {
         ShuffleOutputs outputs = shuffles.get(status.shuffle());
         return outputs != null && outputs.isRegistered(status.map(), status.attempt());
@@ -65,7 +65,7 @@ final class MapOutputTracker {
         return find(shuffle).flatMap(outputs -> outputs.unregister(map, attempt));
     }
 
-    /** Forgets what lay on an executor: which partitions each shuffle lost, in the order of shuffles. */
+    /** Unregisters an executor's outputs, and returns the partitions that each shuffle lost, in shuffle order. */
     NavigableMap<ShuffleId, List<PartitionIndex>> unregister(ExecutorId executor) {
         NavigableMap<ShuffleId, List<PartitionIndex>> lost = new TreeMap<>();
         shuffles.forEach((shuffle, outputs) -> {
@@ -79,7 +79,7 @@ final class MapOutputTracker {
         return lost;
     }
 
-    /** The shuffles whose producers read this one. */
+    /** Returns the shuffles whose producers read this one. */
     List<ShuffleOutputs> readersOf(ShuffleId shuffle) {
         List<ShuffleOutputs> readers = new ArrayList<>();
         for (ShuffleOutputs outputs : shuffles.values()) {

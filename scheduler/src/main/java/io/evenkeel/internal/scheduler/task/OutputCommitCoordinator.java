@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which attempt may publish the output of a partition: one per stage and partition, whatever stage attempt it is of. A
- * grant is held until its attempt ends or its stage is forgotten. Confined to the scheduler's thread.
+ * Decides which attempt may publish the output of a partition: one per stage and partition, whatever stage attempt it
+ * is of. A grant is held until its attempt ends or its stage is forgotten. Confined to the scheduler's thread.
  */
 final class OutputCommitCoordinator {
 
@@ -30,7 +30,7 @@ final class OutputCommitCoordinator {
         return holders.getOrDefault(stage, Map.of()).containsKey(partition);
     }
 
-    /** Whether any partition of the stage is being published. */
+    /** Returns whether any partition of the stage is being published. */
     boolean isHeld(StageId stage) {
         return holders.containsKey(stage);
     }

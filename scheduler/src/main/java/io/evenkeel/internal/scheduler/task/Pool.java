@@ -1,24 +1,27 @@
 package io.evenkeel.internal.scheduler.task;
 
 /**
- * Jobs that share what others leave them. Immutable.
+ * A fair scheduler pool, whose jobs share its slots. Immutable.
  *
- * @param weight how much more than a pool of weight 1 it gets
- * @param minShare so many tasks run before others get more than theirs
+ * @param weight its share relative to a pool of weight 1
+ * @param minShare the number of tasks that it runs before other pools exceed their minimum
  */
 record Pool(int weight, int minShare) {
 
-    /** For jobs that name none, and for names that nobody has described. */
+    /** For jobs that name none, and for pools that are not configured. */
     static final Pool DEFAULT = new Pool(1, 0);
 
-    /** Refuses a weight that gives nothing. */
+    /** Rejects a weight below 1 and a negative minimum share. */
     Pool {
         if (weight < 1 || minShare < 0) {
             throw new IllegalArgumentException("a pool needs a weight of at least 1 and a minimum share of at least 0");
         }
     }
 
-    /** Whether a pool that runs so many tasks comes before another: those that lack their minimum, then the least by weight. */
+    /**
+     * Returns whether a pool that runs this many tasks precedes another: first those below their minimum share, then
+     * the one with the fewest tasks per weight.
+     */
     boolean isBefore(int running, Pool other, int otherRunning) {
         boolean needs = running < minShare;
         boolean otherNeeds = otherRunning < other.minShare;

@@ -21,7 +21,7 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * How jobs that run side by side share slots. Immutable.
+ * How concurrent jobs share slots. Immutable.
  *
  * @param isFair whether pools get slots in turns; else the first job gets all it can use
  * @param pools by their names

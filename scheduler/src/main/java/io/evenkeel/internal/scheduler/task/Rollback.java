@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What becomes invalid when a shuffle gets other rows than before: every shuffle made from it, also indirectly and also
- * for jobs that have ended, and every unfinished result stage that reads any of these.
+ * The state that becomes invalid when a shuffle gets other rows than before: every shuffle derived from it, also
+ * indirectly and also for jobs that have ended, and every unfinished result stage that reads any of these.
  *
- * <p>Outputs written from the old rows must not meet outputs written from the new ones: a row may have gone to another
- * reducer, and would be lost or counted twice (SPARK-23207). Immutable.
+ * <p>Outputs written from the old rows must not be mixed with outputs written from the new ones: a row may have gone to
+ * another reducer, and would be lost or counted twice (SPARK-23207). Immutable.
  *
  * @param shuffles whose outputs are all to be dropped, without the one that changes
  * @param results which have read, or may have read, rows of them

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 final class RoutingChecksums {
 
-    /** What a map output means for the readers of the shuffle. */
+    /** The effect of a map output on the readers of the shuffle. */
     enum Change {
         NONE,
         /** The first checksum is known. */

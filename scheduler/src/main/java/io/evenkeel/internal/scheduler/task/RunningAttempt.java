@@ -55,7 +55,7 @@ final class RunningAttempt {
         return task.set().stage();
     }
 
-    /** The one it was launched for. */
+    /** Returns the job that it was launched for. */
     JobId job() {
         return job;
     }
@@ -64,7 +64,7 @@ final class RunningAttempt {
         return executor;
     }
 
-    /** Whether it runs in the slot of an attempt that waits. */
+    /** Returns whether it runs in the slot of an attempt that waits. */
     boolean isBorrowed() {
         return borrowed;
     }
@@ -73,14 +73,14 @@ final class RunningAttempt {
         return startMillis;
     }
 
-    /** Whether the attempt was told to read this output. */
+    /** Returns whether this output is among the attempt's inputs. */
     boolean reads(TaskFailure.FetchFailure failure) {
         List<MapStatus> outputs = inputs.getOrDefault(failure.shuffle(), List.of());
         int map = failure.map().value();
         return map < outputs.size() && outputs.get(map).attempt().equals(failure.mapAttempt());
     }
 
-    /** Whether what it reads may stand beside what its siblings read. */
+    /** Returns whether its input is consistent with that of its siblings. */
     boolean isOfCurrentCut() {
         return stage().reading().isValid(task.partition(), cut);
     }
@@ -89,7 +89,7 @@ final class RunningAttempt {
         return cancelled;
     }
 
-    /** Says whether it was not cancelled before. */
+    /** Marks it as cancelled, and returns whether it was not cancelled before. */
     boolean cancel() {
         boolean first = !cancelled;
         cancelled = true;

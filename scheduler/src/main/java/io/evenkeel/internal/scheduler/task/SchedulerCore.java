@@ -6,9 +6,9 @@ import io.evenkeel.internal.shuffle.MapStatus;
 import java.util.List;
 
 /**
- * The scheduler: told what happened, it says what to do. The same events in the same order give the same decisions, in
- * every JVM. It knows no clock, no thread and no network; production drives it from one event loop, and the simulator
- * from a seed. Confined to one thread.
+ * The scheduler: it receives events and returns decisions. The same events in the same order yield the same decisions,
+ * in every JVM. It knows no clock, no thread and no network; production drives it from one event loop, and the
+ * simulator from a seed. Confined to one thread.
  */
 public final class SchedulerCore {
 
@@ -26,10 +26,10 @@ public final class SchedulerCore {
     }
 
     /**
-     * One that takes over from another.
+     * Creates a scheduler that takes over from another.
      *
      * @param rules decide how stages read, when their inputs are complete
-     * @param places where tasks find what they read
+     * @param places the preferred locations of tasks
      * @param firstStageAttempt larger than any number of an attempt that the other may have launched
      */
     public SchedulerCore(SchedulingSettings settings, AdaptiveRules rules, TaskLocality places, int firstStageAttempt) {
@@ -44,7 +44,7 @@ public final class SchedulerCore {
         this.outcomes = new TaskOutcomes(dag, tasks, executors, tracker, coordinator, settings, decisions);
     }
 
-    /** Takes notice of an event; returns what is to be done, in this order. */
+    /** Handles an event, and returns the decisions in order. */
     public List<Decision> handle(SchedulerEvent event) {
         if (event instanceof SchedulerEvent.TaskSucceeded task) {
             outcomes.succeeded(task);
@@ -81,17 +81,20 @@ public final class SchedulerCore {
         return taken;
     }
 
-    /** Whether no job is unfinished and no task runs. Map outputs of shuffles that were not released may still exist. */
+    /**
+     * Returns whether no job is unfinished and no task runs. Map outputs of shuffles that were not released may still
+     * exist.
+     */
     public boolean isIdle() {
         return dag.stateSize() + tasks.runningCount() + coordinator.size() == 0;
     }
 
-    /** How many shuffles are remembered: those that were named by a job and not released. */
+    /** Returns how many shuffles are remembered: those that were named by a job and not released. */
     public int shuffleCount() {
         return tracker.size();
     }
 
-    /** The map outputs of a shuffle in map order, if it is known and all of them exist. */
+    /** Returns the map outputs of a shuffle in map order, if it is known and all of them exist. */
     public List<MapStatus> outputs(ShuffleId shuffle) {
         return tracker.find(shuffle)
                 .filter(ShuffleOutputs::isComplete)

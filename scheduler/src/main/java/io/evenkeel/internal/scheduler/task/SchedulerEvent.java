@@ -36,7 +36,7 @@ public sealed interface SchedulerEvent {
     /** An executor can take tasks; of no effect when it is known or was lost. */
     record ExecutorAdded(ExecutorId executor, int slots) implements SchedulerEvent {
 
-        /** Refuses an executor that can run nothing. */
+        /** Rejects an executor without slots. */
         public ExecutorAdded {
             if (slots < 1) {
                 throw new IllegalArgumentException(executor + " has " + slots + " slots");
@@ -45,15 +45,15 @@ public sealed interface SchedulerEvent {
     }
 
     /**
-     * An executor is gone for good, with its tasks and the map outputs that lay on it. What it says afterwards is
-     * ignored, and its id is never used again.
+     * An executor is gone for good, with its tasks and the map outputs that it stored. Its later messages are ignored,
+     * and its id is never used again.
      */
     record ExecutorLost(ExecutorId executor, String reason) implements SchedulerEvent {}
 
     /**
-     * An attempt did its work; an attempt of a map stage brings what it wrote, one of a result stage nothing.
+     * An attempt did its work; an attempt of a map stage carries its output, one of a result stage nothing.
      *
-     * @param counted what it counted while it wrote, if that is known
+     * @param counted the statistics of its output, if known
      */
     record TaskSucceeded(
             TaskAttemptId attempt, ExecutorId executor, Optional<MapStatus> output, Optional<MapStatistics> counted)

@@ -7,7 +7,7 @@ import io.evenkeel.internal.config.Setting;
 import java.time.Duration;
 
 /**
- * How often things are tried again, and when a slow task gets a second copy. Immutable.
+ * The settings for retries and speculation. Immutable.
  *
  * @param maxTaskFailures so many failures of one task fail the job
  * @param maxConsecutiveStageAttempts so many attempts of a stage in a row that could not read their inputs fail the job
@@ -16,7 +16,7 @@ import java.time.Duration;
  * @param speculationQuantile this share of a stage's tasks must be done before one can be called slow
  * @param exclusion when executors on which tasks fail get no more of them
  * @param pools how jobs share slots
- * @param placeWaitMillis for how long a task waits for a slot where its rows are kept
+ * @param placeWaitMillis for how long a task waits for a slot on an executor that caches its rows
  */
 public record SchedulingSettings(
         int maxTaskFailures,
@@ -28,7 +28,7 @@ public record SchedulingSettings(
         PoolSettings pools,
         long placeWaitMillis) {
 
-    /** Settings that exclude no executor, have the first job come first, and no task wait for a place. */
+    /** Creates settings without exclusion, with FIFO scheduling, and without a locality wait. */
     public SchedulingSettings(
             int maxTaskFailures,
             int maxConsecutiveStageAttempts,
@@ -46,7 +46,7 @@ public record SchedulingSettings(
                 0);
     }
 
-    /** Whether anything depends on the time. */
+    /** Returns whether anything depends on the time. */
     public boolean needsTime() {
         return speculation || exclusion.isEnabled() || placeWaitMillis > 0;
     }

@@ -48,12 +48,12 @@ final class ShuffleOutputs {
         return producer;
     }
 
-    /** What the tasks of the producer read. */
+    /** Returns the read plan of the producer's tasks. */
     StageReading reading() {
         return reading;
     }
 
-    /** It is decided what the tasks of the producer read, and so how many there are; none has run before. */
+    /** Sets the number of the producer's tasks once their reads are decided; none has run before. */
     void resize(int tasks) {
         if (missing != byMap.length) {
             throw new IllegalStateException(producer + " has outputs already");
@@ -62,7 +62,7 @@ final class ShuffleOutputs {
         missing = tasks;
     }
 
-    /** How much the outputs hold. */
+    /** Returns the size of the outputs. */
     ShuffleVolume volume() {
         return new ShuffleVolume(
                 byMap.length,
@@ -96,7 +96,7 @@ final class ShuffleOutputs {
         return status != null && status.attempt().equals(attempt);
     }
 
-    /** All outputs in map order; the same list until one of them changes. */
+    /** Returns all outputs in map order; the same list until one of them changes. */
     List<MapStatus> snapshot() {
         if (missing > 0) {
             throw new IllegalStateException(producer + " lacks " + missing + " of its " + byMap.length + " outputs");
@@ -136,7 +136,7 @@ final class ShuffleOutputs {
         return isRegistered(map, attempt) ? Optional.of(remove(map.value())) : Optional.empty();
     }
 
-    /** Forgets what lay on an executor, and returns it. */
+    /** Unregisters an executor's outputs, and returns them. */
     List<MapStatus> unregister(ExecutorId executor) {
         List<MapStatus> lost = new ArrayList<>();
         for (int map = 0; map < byMap.length; map++) {

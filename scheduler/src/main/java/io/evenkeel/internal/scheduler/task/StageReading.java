@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the tasks of a stage read, once that is decided, and the map outputs that siblings among them were cut from. Lives
- * as long as what the stage makes. Confined to the scheduler's thread.
+ * The reads of a stage's tasks, once they are decided, and the map outputs that the siblings among them were split
+ * from. Lives as long as the stage's output. Confined to the scheduler's thread.
  */
 final class StageReading {
 
@@ -20,10 +20,10 @@ final class StageReading {
     private final Map<ShuffleId, List<MapStatus>> cutFrom = new LinkedHashMap<>();
     private int cut;
 
-    /** The siblings of the present cut that have succeeded and wait for the others. */
+    /** The siblings of the current split that have succeeded and wait for the others. */
     private final Map<PartitionIndex, TaskAttemptId> held = new LinkedHashMap<>();
 
-    /** Whether all siblings of one cut have succeeded. */
+    /** Whether all siblings of one split have succeeded. */
     private boolean isSettled;
 
     boolean isDecided() {
@@ -35,12 +35,14 @@ final class StageReading {
         cutFrom(tracker);
     }
 
-    /** The decision. */
+    /** Returns the decision. */
     StageReads reads() {
         return Objects.requireNonNull(reads, "not decided yet");
     }
 
-    /** Whether siblings would now be cut from other outputs than before; asked when all inputs are complete. */
+    /**
+     * Returns whether siblings would now be split from other outputs than before; asked when all inputs are complete.
+     */
     boolean isStale(MapOutputTracker tracker) {
         for (Map.Entry<ShuffleId, List<MapStatus>> entry : cutFrom.entrySet()) {
             List<MapStatus> now = tracker.get(entry.getKey()).snapshot();
@@ -64,7 +66,7 @@ final class StageReading {
         return true;
     }
 
-    /** Siblings are cut anew; what was read of the cut before does not fit to it. */
+    /** Splits the siblings again, which invalidates the reads of the previous split. */
     void cutAgain(MapOutputTracker tracker) {
         cut++;
         cutFrom(tracker);
@@ -76,12 +78,12 @@ final class StageReading {
         }
     }
 
-    /** The number of the present cut. */
+    /** Returns the number of the current split. */
     int cut() {
         return cut;
     }
 
-    /** Whether what a task of that cut has read may stand beside what its siblings read. */
+    /** Returns whether the input of a task of that split is consistent with that of its siblings. */
     boolean isValid(PartitionIndex task, int cutOfTask) {
         return cutOfTask == cut || !reads().isSibling(task);
     }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * The tasks of a stage and what each reads, as decided when its inputs were complete; never decided again. Immutable.
  *
  * <p>Some tasks are siblings: they read parts of the same rows. Where these may come in another order when a map runs
- * again, what siblings read must have been cut from the same map outputs.
+ * again, the siblings' inputs must have been split from the same map outputs.
  */
 public final class StageReads {
 
@@ -42,7 +42,7 @@ public final class StageReads {
     }
 
     /**
-     * The tasks of a stage by the plans for its sites.
+     * Returns the tasks of a stage by the plans for its sites.
      *
      * @param plans one for each of the stage's sites
      */
@@ -87,7 +87,7 @@ public final class StageReads {
         }
     }
 
-    /** Those with much to do first, so that none of them is begun when the others end; else by number. */
+    /** Returns the largest tasks first, so that none of them starts when the others end; ties are ordered by number. */
     private static List<PartitionIndex> largestFirst(List<Long> weights) {
         return IntStream.range(0, weights.size())
                 .boxed()
@@ -125,17 +125,17 @@ public final class StageReads {
         return order.size();
     }
 
-    /** Whether the tasks are not the partitions as they were planned. */
+    /** Returns whether the tasks are not the partitions as they were planned. */
     public boolean isAdapted() {
         return !slices.isEmpty();
     }
 
-    /** What a task reads, if not the partition of its number as it was planned. */
+    /** Returns a task's read spec, unless it reads its planned partition. */
     public Optional<TaskReadSpec> slice(PartitionIndex task) {
         return isAdapted() ? Optional.of(slices.get(task.value())) : Optional.empty();
     }
 
-    /** Whether the task has siblings. */
+    /** Returns whether the task has siblings. */
     boolean isSibling(PartitionIndex task) {
         return siblings.get(task.value());
     }
@@ -149,17 +149,20 @@ public final class StageReads {
         return siblings.cardinality();
     }
 
-    /** All tasks that have siblings. */
+    /** Returns all tasks that have siblings. */
     List<PartitionIndex> siblings() {
         return siblings.stream().mapToObj(PartitionIndex::new).toList();
     }
 
-    /** The inputs whose outputs siblings were cut from, each with whether its rows come in another order for sure. */
+    /**
+     * Returns the inputs that siblings were split from, each with whether recomputing it is certain to reorder its
+     * rows.
+     */
     Map<ShuffleId, Boolean> cutInputs() {
         return cutInputs;
     }
 
-    /** All tasks, in the order in which to start them. */
+    /** Returns all tasks, in the order in which to start them. */
     public List<PartitionIndex> order() {
         return order;
     }

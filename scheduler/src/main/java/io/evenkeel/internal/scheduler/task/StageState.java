@@ -26,7 +26,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
     private @Nullable TaskSet active;
     private int fetchFailures;
 
-    /** Inputs that were kept on an executor where others could not be read. */
+    /** Inputs that were retained on an executor on which others could not be read. */
     private final Set<Map.Entry<ShuffleId, ExecutorId>> suspects = new HashSet<>();
 
     /** Of partitions that are not done. */
@@ -43,17 +43,17 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
 
     abstract StageSpec spec();
 
-    /** What its tasks read. */
+    /** Returns the read plan of its tasks. */
     abstract StageReading reading();
 
-    /** It is decided what the tasks read, and so how many there are. */
+    /** Sets the reads of its tasks, and so their number. */
     abstract void decided(StageReads reads);
 
     abstract boolean isDone();
 
     abstract boolean isMissing(PartitionIndex partition);
 
-    /** What has to be done, in the order in which to start it. */
+    /** Returns the missing partitions, in launch order. */
     abstract List<PartitionIndex> missing();
 
     /** Changes whenever rows that tasks have read until now must not be mixed with what is read afterwards. */
@@ -61,10 +61,10 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
 
     abstract StageAttempt nextAttempt();
 
-    /** Whether a success of this set may still count. */
+    /** Returns whether a success of this set may still count. */
     abstract boolean accepts(TaskSet set);
 
-    /** The unfinished jobs that name the stage. */
+    /** Returns the unfinished jobs that name the stage. */
     Set<JobId> jobs() {
         return jobs;
     }
@@ -93,7 +93,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         closed.removeIf(set -> !set.anyRunning());
     }
 
-    /** Every attempt at its tasks that runs, of whatever stage attempt. */
+    /** Returns all running attempts of its tasks, of any stage attempt. */
     List<RunningAttempt> running() {
         List<RunningAttempt> all = new ArrayList<>();
         closed.forEach(set -> all.addAll(set.running()));

@@ -19,7 +19,7 @@ final class Task {
     private final List<RunningAttempt> running = new ArrayList<>(1);
     private final Set<ExecutorId> failedOn = new LinkedHashSet<>();
     private @Nullable Set<ExecutorId> holders;
-    /** Since when it waits for a place where its rows are kept; below 0 if it does not. */
+    /** The start of its locality wait; negative if it is not waiting. */
     private long waitsSince = -1;
 
     private int nextAttempt;
@@ -64,7 +64,7 @@ final class Task {
         done = isDone;
     }
 
-    /** The executors that hold what it reads. */
+    /** Returns the executors that cache its input. */
     Set<ExecutorId> holders(TaskLocality places) {
         Set<ExecutorId> known = holders;
         if (known == null) {
@@ -79,7 +79,7 @@ final class Task {
         return known;
     }
 
-    /** Begins to wait, if it does not do so; says since when it does. */
+    /** Starts the locality wait if necessary, and returns its start time. */
     long waitsSince(long nowMillis) {
         waitsSince = waitsSince < 0 ? nowMillis : waitsSince;
         return waitsSince;

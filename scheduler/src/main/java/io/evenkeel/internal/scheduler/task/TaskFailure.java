@@ -11,28 +11,28 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.error.Thrown;
 import java.io.Serializable;
 
-/** Why an attempt gave no result. Immutable. */
+/** The reason why an attempt failed. Immutable. */
 public sealed interface TaskFailure extends Serializable {
 
-    /** What happened, for people. */
+    /** Returns the message for users. */
     String message();
 
     /**
-     * A map output could not be read. Does not count against the task: what wrote the output runs again.
+     * A map output could not be read. Does not count against the task: the map that wrote the output runs again.
      *
-     * @param mapAttempt the attempt that had written what could not be read
-     * @param mapExecutor where it lay
+     * @param mapAttempt the attempt that had written the unreadable output
+     * @param mapExecutor the executor that stored it
      */
     record FetchFailure(
             ShuffleId shuffle, MapIndex map, TaskAttemptId mapAttempt, ExecutorId mapExecutor, String message)
             implements TaskFailure {}
 
-    /** The attempt ended because it was told to. Does not count against the task. */
+    /** The attempt ended because it was cancelled. Does not count against the task. */
     record Cancelled(String message) implements TaskFailure {}
 
     /**
-     * The attempt was told to end, and nobody waits for it any more, though it still runs. What it says afterwards is
-     * ignored. Does not count against the task.
+     * The attempt was cancelled and is abandoned, though it still runs. Its later messages are ignored. Does not count
+     * against the task.
      */
     record GivenUp(String message) implements TaskFailure {}
 
@@ -43,12 +43,15 @@ public sealed interface TaskFailure extends Serializable {
      * The attempt failed.
      *
      * @param code what the job fails with if this is the last failure
-     * @param retryable whether another attempt may end better; if not, the job fails at once
+     * @param retryable whether another attempt may succeed; if not, the job fails at once
      * @param stackTrace the failure as text, as it came from the executor
      */
     record Failed(ErrorCode code, boolean retryable, String message, String stackTrace) implements TaskFailure {
 
-        /** Whether it lies outside of the task and its rows, such as in a disk or a database, so that another attempt may do. */
+        /**
+         * Returns whether the cause is outside the task and its rows, such as a disk or a database, so that a retry may
+         * succeed.
+         */
         boolean isMishap() {
             return (code.kind() == ErrorKind.LOST_DATA || code.kind() == ErrorKind.RESOURCE)
                     && code != ErrorCode.OUT_OF_MEMORY;

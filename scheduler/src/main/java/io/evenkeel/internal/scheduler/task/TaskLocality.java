@@ -5,13 +5,13 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
 import java.util.Set;
 
-/** Knows where tasks find what they read: persisted partitions that an executor keeps. Asked on the scheduler's thread. */
+/** The preferred locations of tasks: the executors that cache their partitions. Called on the scheduler's thread. */
 @FunctionalInterface
 public interface TaskLocality {
 
-    /** It is all the same where a task runs. */
+    /** No task has a preferred location. */
     TaskLocality ANYWHERE = (stage, partition) -> Set.of();
 
-    /** The executors that hold what a task of a stage reads; empty if there are none, or no others. */
+    /** Returns the executors that cache a task's input; empty if there are none, or no others. */
     Set<ExecutorId> of(StageId stage, TaskReadSpec task);
 }

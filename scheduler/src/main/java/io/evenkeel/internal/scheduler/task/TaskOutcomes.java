@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the end of an attempt means for its task, its stage and its jobs. Confined to the scheduler's thread. */
+/** Applies the end of an attempt to its task, its stage and its jobs. Confined to the scheduler's thread. */
 final class TaskOutcomes {
 
-    /** So often a task is tried after what was not its fault, also where a failure of its own ends the job at once. */
+    /**
+     * The number of tries after failures that are not the task's fault, even if its own failure would end the job at
+     * once.
+     */
     private static final int MOST_MISHAPS = 4;
 
     private final DagScheduler dag;
@@ -194,8 +197,8 @@ final class TaskOutcomes {
     }
 
     /**
-     * Whether memory that was too small will be so again: there is no other executor, and nothing else ran there that could have had
-     * it, or it was too small before.
+     * Returns whether a retry would run out of memory again: there is no other executor, and either no other task there
+     * could have held the memory, or the task has run out before.
      */
     private boolean cannotHelp(RunningAttempt run, int failures) {
         return executors.areAll(Set.of(run.executor())) && (failures > 1 || executors.isIdle(run.executor()));
@@ -206,11 +209,11 @@ final class TaskOutcomes {
     }
 
     /**
-     * Takes the output that could not be read for lost, and begins the stage again when it is there anew. When that
-     * happens to a stage a second time in a row, all its inputs on that executor are taken for lost: a dead
-     * disk would else cost a stage attempt per file or shuffle. Other inputs whose rows may move are
-     * kept, because recomputing them can fail the job. If they are unreadable too, that failure does not count. Nor
-     * does a loss that was known from the loss of the executor.
+     * Marks the unreadable output as lost, and restarts the stage when it is recomputed. When that happens to a stage a
+     * second time in a row, all its inputs on that executor are marked as lost: a dead disk would otherwise cost a
+     * stage attempt per file or shuffle. Other inputs whose rows may move are retained, because recomputing them can
+     * fail the job. If they are unreadable too, that failure does not count. Nor does a loss that was known from the
+     * loss of the executor.
      */
     private void fetchFailed(RunningAttempt run, TaskFailure.FetchFailure failure) {
         ShuffleId shuffle = failure.shuffle();
@@ -279,7 +282,7 @@ final class TaskOutcomes {
         tracker.unregister(executor).forEach(this::lost);
     }
 
-    /** An attempt that just makes a stage's outputs takes on those that were lost meanwhile. */
+    /** A running attempt of the producing stage also computes the outputs that were lost meanwhile. */
     private void lost(ShuffleId shuffle, List<PartitionIndex> partitions) {
         StageState producer = dag.producerOf(shuffle);
         TaskSet active = producer == null ? null : producer.active();

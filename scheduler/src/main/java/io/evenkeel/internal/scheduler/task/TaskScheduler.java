@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which attempt runs where: gives tasks to free slots, in the order of jobs. An attempt that waits lends its slot to a job of
- * which nothing runs, since that job may be what it waits for. Confined to the scheduler's thread.
+ * Assigns tasks to free slots, in the order of jobs. An attempt that waits lends its slot to a job of which nothing
+ * runs, since that job may be what it waits for. Confined to the scheduler's thread.
  */
 final class TaskScheduler {
 
-    /** So many of the tasks that wait for a slot are asked where they would best run. */
+    /** The number of pending tasks whose preferred locations are checked. */
     private static final int MOST_LOOKED_AT = 1000;
 
     private final ExecutorSlots executors;
@@ -153,7 +153,7 @@ final class TaskScheduler {
         pools.remove(job);
     }
 
-    /** Takes notice of a task that failed by its own or its executor's fault. */
+    /** Records a task that failed by its own or its executor's fault. */
     void failedOn(ExecutorId executor) {
         if (failing.failed(executor, nowMillis)) {
             decisions.add(
@@ -165,7 +165,7 @@ final class TaskScheduler {
         failing.lost(executor);
     }
 
-    /** The executors that get nothing now, unless there are no others. */
+    /** Returns the excluded executors; none if all would be excluded. */
     private Set<ExecutorId> excluded() {
         if (!settings.exclusion().isEnabled()) {
             return Set.of();
@@ -174,7 +174,7 @@ final class TaskScheduler {
         return executors.areAll(excluded) ? Set.of() : excluded;
     }
 
-    /** Whether a task can be launched, and does not wait for a slot where its rows are kept. */
+    /** Returns whether a task can be launched and is not in a locality wait. */
     private boolean goesAnywhere(Task task) {
         if (!isLaunchable(task)) {
             return false;
@@ -191,7 +191,7 @@ final class TaskScheduler {
         return !mayComeThere || nowMillis - task.waitsSince(nowMillis) >= settings.placeWaitMillis();
     }
 
-    /** Begins with tasks that find what they read where a slot is free. */
+    /** Launches first the tasks that have a free slot at a preferred location. */
     private void launchNear(TaskSet set, JobId job) {
         if (executors.count() < 2 || set.stage().reading().reads().isAdapted()) {
             return;
@@ -210,7 +210,7 @@ final class TaskScheduler {
         }
     }
 
-    /** Takes notice of which attempts wait. */
+    /** Records which attempts wait. */
     void lend(Set<TaskAttemptId> attempts) {
         waiting = attempts;
     }
@@ -297,7 +297,7 @@ final class TaskScheduler {
         }
     }
 
-    /** Answers whether an attempt may publish; says nothing to an executor that is gone. */
+    /** Answers whether an attempt may publish; sends nothing to an executor that is gone. */
     void answerCommit(TaskAttemptId attempt, ExecutorId executor) {
         if (!executors.isLiving(executor)) {
             return;
@@ -331,7 +331,7 @@ final class TaskScheduler {
         return nowMillis;
     }
 
-    /** Takes notice of the time, and looks for tasks that run unusually long. */
+    /** Advances the time, and looks for tasks that run unusually long. */
     void tick(long millis, Collection<StageState> stages) {
         nowMillis = Math.max(nowMillis, millis);
         if (settings.speculation()) {

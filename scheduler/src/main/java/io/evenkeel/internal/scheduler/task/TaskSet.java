@@ -52,7 +52,7 @@ final class TaskSet {
         return stage.active() == this;
     }
 
-    /** Whether what its tasks read is still what readers see now. */
+    /** Returns whether its tasks' inputs are still the current ones. */
     boolean isOfCurrentGeneration() {
         return generation == stage.generation();
     }
@@ -65,7 +65,7 @@ final class TaskSet {
         return running > 0;
     }
 
-    /** Up to so many of the tasks that wait for a slot, those that can be launched now; a snapshot. */
+    /** Returns a snapshot of up to {@code limit} pending tasks that can be launched now. */
     List<Task> pending(int limit, Predicate<Task> launchable) {
         List<Task> first = new ArrayList<>();
         for (Task task : pending) {
@@ -80,7 +80,7 @@ final class TaskSet {
     }
 
     boolean anyPending(Predicate<Task> launchable) {
-        for (Task task : pending) { // asked after each event: a stream would cost more than what it looks at
+        for (Task task : pending) { // called after each event: a stream would cost more than the check itself
             if (launchable.test(task)) {
                 return true;
             }
@@ -88,7 +88,7 @@ final class TaskSet {
         return false;
     }
 
-    /** Tasks that should get a second copy; a snapshot. */
+    /** Returns a snapshot of the tasks that should get a speculative copy. */
     List<Task> slow() {
         return List.copyOf(slow);
     }
@@ -140,7 +140,7 @@ final class TaskSet {
         return all;
     }
 
-    /** What its tasks read now; the same map as long as no output has changed. */
+    /** Returns its tasks' current inputs; the same map as long as no output has changed. */
     Map<ShuffleId, List<MapStatus>> inputs(MapOutputTracker tracker) {
         boolean same = inputs.size() == stage.spec().inputs().size();
         Map<ShuffleId, List<MapStatus>> current = new LinkedHashMap<>();
