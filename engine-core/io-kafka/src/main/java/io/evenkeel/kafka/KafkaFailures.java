@@ -132,7 +132,7 @@ final class KafkaFailures {
             advice = "; a Kafka administrator can grant the permission with kafka-acls.sh --add";
         }
         List<Throwable> causes = Thrown.causes(cause);
-        String reason = Thrown.textOf(causes.get(causes.size() - 1)); // The outer exceptions only report that the client gave up.
+        String reason = Thrown.textOf(causes.get(causes.size() - 1)); // the outer causes add no detail
         String before = advice.isEmpty() || !reason.endsWith(".") ? reason : reason.substring(0, reason.length() - 1);
         return new EngineException(codeOf(cause), what + " failed: " + before + advice, cause);
     }

@@ -22,7 +22,7 @@ final class BroadcastRule {
         this.settings = settings;
     }
 
-    /** The plan; empty where it is not legal or not worth while. */
+    /** Returns the plan; empty if it is not legal or not worthwhile. */
     Optional<ReadPlan> plan(ReadSite site, Loads loads) {
         boolean isJoin = site.operator() instanceof ReduceOperator.AnyJoin;
         if (!isJoin

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has neighbouring small reducers read by one task: up to the advisory size, or, beside hot reducers that were cut, up to
- * what a part of these has to do. Immutable.
+ * Coalesces small adjacent reducers into one task: up to the advisory size or, beside hot reducers that were split, up
+ * to the load of one of their parts. Immutable.
  */
 final class CoalesceRule {
 
@@ -24,7 +24,7 @@ final class CoalesceRule {
         this.settings = settings;
     }
 
-    /** The groups with small ones put together. */
+    /** Returns the groups with small ones coalesced. */
     List<ReadGroup> merge(
             List<ReadGroup> groups, ReadSite site, Loads loads, boolean toLevel, List<RuleOutcome> outcomes) {
         long bytes =
@@ -46,7 +46,7 @@ final class CoalesceRule {
         return merged;
     }
 
-    /** Up to the level of the parts of others, but so that there are not fewer tasks than reducers. */
+    /** Coalesces up to the load of the split parts, but not to fewer tasks than reducers. */
     private static List<ReadGroup> toLevel(List<ReadGroup> groups, ReadSite site, Loads loads) {
         double most = loads.level();
         List<ReadGroup> merged = merge(groups, loads, most, Long.MAX_VALUE);

@@ -95,7 +95,7 @@ final class SkewRules implements AdaptiveRules {
         return new ReadPlan(ordered(groups, loads), outcomes, List.of(), loads.typical());
     }
 
-    /** Returns whether the first round has said why a hot reducer stays whole, or one slot finishes it in time. */
+    /** Returns whether the first round has reported why a hot reducer stays whole, or one slot finishes it in time. */
     private static boolean isSettledByRounds(ReadSite site, Loads loads, int reducer, RuntimeStatistics statistics) {
         Redistribution redistribution = site.operator().redistribution().orElse(null);
         return redistribution != null

@@ -4,7 +4,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.plan.adapt.AdaptiveRulesFactory;
 
-/** Makes {@link SkewRules}. Stateless. */
+/** Creates {@link SkewRules}. Stateless. */
 public final class SkewRulesFactory implements AdaptiveRulesFactory {
 
     @Override

@@ -1,4 +1,7 @@
-/** Rules that level the tasks of a stage when its inputs are complete: what is small together, what is large in parts. */
+/**
+ * Adaptive rules that balance a stage's tasks once its inputs are complete: they coalesce small partitions and split
+ * large ones.
+ */
 @NullMarked
 package io.evenkeel.internal.skew.adaptive;
 

@@ -112,7 +112,7 @@ public final class DiagnoseCommand implements Command {
         }
     }
 
-    /** The formats of data files that modules on the class path of this command bring. */
+    /** Returns the formats of data files that modules on the class path of this command provide. */
     private static <T> List<T> formats(Class<T> service) {
         List<T> found = new ArrayList<>();
         ServiceLoader.load(service, DiagnoseCommand.class.getClassLoader()).forEach(found::add);

@@ -51,7 +51,7 @@ record DiagnoseOptions(
     /**
      * Reads the arguments; {@code --name value} and {@code --name=value} are the same.
      *
-     * @throws IllegalArgumentException if they are wrong; the message says what is right
+     * @throws IllegalArgumentException if they are wrong; the message gives the correct usage
      */
     static DiagnoseOptions parse(List<String> arguments) {
         return new Parser().parse(arguments);

@@ -1,4 +1,4 @@
-/** The skew report: reads event logs, judges their stages and says what to write instead. */
+/** The skew report: reads event logs, judges their stages and recommends code changes. */
 @NullMarked
 package io.evenkeel.internal.skew.diagnosis;
 

@@ -3,13 +3,13 @@ package io.evenkeel.internal.skew.page;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a browser gets.
+ * An HTTP response.
  *
  * @param status of HTTP
  * @param type of the content
- * @param isAlone whether the page brings its own style, and says itself what it may load
+ * @param isAlone whether the page brings its own style, and declares its own content security policy
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record Answer(int status, String type, byte[] body, boolean isAlone) {
 
     static Answer page(String html) {
@@ -28,7 +28,7 @@ record Answer(int status, String type, byte[] body, boolean isAlone) {
         return new Answer(200, type, content, false);
     }
 
-    /** A refusal in plain words. */
+    /** Returns a plain-text error response. */
     static Answer refusal(int status, String reason) {
         return new Answer(status, "text/plain; charset=utf-8", reason.getBytes(StandardCharsets.UTF_8), false);
     }

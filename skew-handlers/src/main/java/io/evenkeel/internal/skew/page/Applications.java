@@ -25,7 +25,7 @@ interface Applications {
         }
     }
 
-    /** All there are, the latest first. */
+    /** Returns all applications, the latest first. */
     List<Entry> list();
 
     /** Returns the number of failed jobs by source, for those of these applications where it is cheap to find. */
@@ -33,6 +33,6 @@ interface Applications {
         return Map.of();
     }
 
-    /** One by its id. */
+    /** Returns the application with this id. */
     Optional<ShownApplication> find(String id);
 }

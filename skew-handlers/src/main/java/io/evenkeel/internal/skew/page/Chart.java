@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * @param isBars whether the horizontal axis counts items, and the first curve is drawn as bars
  * @param curves named, each with a value for each of {@code x}
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record Chart(String label, String across, boolean isBars, double[] x, List<Curve> curves) {
 
     private static final int STEPS = 240;
     private static final int MOST_TASKS = 1_000;
 
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Curve(String name, double[] values) {}
 
     /** How many tasks ran at a time, and how many rows they read in a second. */

@@ -8,7 +8,7 @@ import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What the task attempts of one executor did together. Confined to one thread. */
+/** The totals of one executor's task attempts. Confined to one thread. */
 final class ExecutorSums {
 
     private final Map<TaskOutcome, Integer> tasks = new EnumMap<>(TaskOutcome.class);

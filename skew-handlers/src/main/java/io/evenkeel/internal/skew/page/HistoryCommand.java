@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The subcommand {@code history}: shows event logs as pages, until it is interrupted. Confined to one thread. */
+/** The subcommand {@code history}: shows event logs in the web UI, until it is interrupted. Confined to one thread. */
 public final class HistoryCommand implements Command {
 
     private static final int DONE = 0;

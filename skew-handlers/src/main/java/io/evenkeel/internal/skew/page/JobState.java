@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How far a job is. Counts of tasks are over the stage attempts that ran for it.
+ * The progress of a job. Counts of tasks are over the stage attempts that ran for it.
  *
- * @param name operation and place of its last stage
+ * @param name operation and call site of its last stage
  * @param tasks as its stages were planned
  * @param stages how many of them are in each state
  */
@@ -104,7 +104,7 @@ record JobState(
         return job.description().isEmpty() ? name : job.description();
     }
 
-    /** In the words of Spark's interface. */
+    /** Returns its status as the Spark UI names it. */
     String status() {
         return job.ended() == 0 ? "RUNNING" : job.failed() ? "FAILED" : "SUCCEEDED";
     }

@@ -6,7 +6,7 @@ import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import java.util.function.Function;
 
-/** An application whose log was read. Immutable: nobody changes the log any more. */
+/** An application whose log was read. Immutable: the log is no longer modified. */
 record LoggedApplication(Applications.Entry entry, ApplicationLog log, ApplicationVerdict verdict)
         implements ShownApplication {
 

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The event logs of a directory, or one log. The list reads only the first lines of each; a whole log is read when somebody
- * opens it, and again when it has grown. Thread-safe: one lock, held while a log is read.
+ * The event logs of a directory, or one log. The list reads only the first lines of each; a whole log is read when a
+ * user opens it, and again when it has grown. Thread-safe: one lock, held while a log is read.
  */
 final class LoggedApplications implements Applications {
 
@@ -133,7 +133,7 @@ final class LoggedApplications implements Applications {
         return log.details().ui().totals().failedJobs();
     }
 
-    /** A log whose end was not read ended when its file was written last, unless its name says that it goes on. */
+    /** A log whose end was not read ended when its file was written last, unless its name marks it as in progress. */
     private static Entry entryOf(ApplicationLog log, LogSource source, State state) {
         long ended = log.ended() > 0 ? log.ended() : source.inProgress() ? 0 : Math.max(1, state.millis());
         String id = log.id().isEmpty() && log.startSeen() ? source.name() : log.id();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a browser asked for. Immutable.
+ * An HTTP request. Immutable.
  *
  * @param path its parts, decoded, without empty ones
  * @param query the values of each parameter
@@ -23,7 +23,9 @@ record Request(List<String> path, Map<String, List<String>> query) {
         query = Map.copyOf(query);
     }
 
-    /** @throws IllegalArgumentException if something is encoded that can't be */
+    /**
+     * @throws IllegalArgumentException if its percent-encoding is malformed
+     */
     static Request of(URI uri) {
         List<String> path = new ArrayList<>();
         for (String part : String.valueOf(uri.getRawPath()).split("/", -1)) {
@@ -47,7 +49,7 @@ record Request(List<String> path, Map<String, List<String>> query) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /** The same without the first parts of the path. */
+    /** Returns the request without the first parts of the path. */
     Request below(int parts) {
         return new Request(path.subList(parts, path.size()), query);
     }
@@ -65,12 +67,12 @@ record Request(List<String> path, Map<String, List<String>> query) {
         return query.getOrDefault(name, List.of());
     }
 
-    /** A number from 0 on. */
+    /** Returns a non-negative integer parameter, or the default. */
     int number(String name, int absent) {
         return value(name).map(Request::count).filter(count -> count >= 0).orElse(absent);
     }
 
-    /** The number that a text is; -1 if it is none. */
+    /** Parses a non-negative integer; returns -1 if the string is not one. */
     static int count(String text) {
         return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
     }

@@ -19,8 +19,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * What Spark's interface for monitoring answers below {@code /api/v1}, with the same addresses, parameters and fields, for
- * tools that know it. Immutable.
+ * Spark's monitoring REST API below {@code /api/v1}, with the same addresses, parameters and fields, for tools that
+ * know it. Immutable.
  */
 final class RestInterface implements Function<Request, Answer> {
 

@@ -66,7 +66,7 @@ final class RestStages {
 
     private RestStages() {}
 
-    /** The answer to what stands behind {@code stages}. */
+    /** Returns the response for the path after {@code stages}. */
     static Answer answer(ApplicationLog log, Request request) {
         if (request.path().isEmpty()) {
             return RestInterface.json(json -> list(json, log, request));

@@ -110,7 +110,7 @@ final class RestTasks {
         return began == 0 ? 0 : Math.max(0, tasks.get(row, Measure.FINISHED) - began);
     }
 
-    /** What of a task's time it neither ran nor loaded nor sent anything. */
+    /** Returns the part of a task's time that it spent neither running, nor deserialising, nor sending its result. */
     private static long schedulerDelay(TaskTable tasks, int row) {
         if (tasks.outcome(row) == TaskOutcome.RUNNING) {
             return 0;
@@ -189,7 +189,7 @@ final class RestTasks {
     }
 
     /** The quantiles of measures. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Spread(TaskTable tasks, int[] rows, List<Double> quantiles) {
 
         void write(JsonGenerator json) {

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a site to browsers of this machine, by the server of the JDK. It only reads: whatever asks for more is refused. A
- * request must name this machine as its host, so that no page from elsewhere can read here under a name of its own.
+ * Serves a site to browsers of this machine, with the JDK's HTTP server. It is read-only, and rejects other requests. A
+ * request must name this machine as its host, which prevents DNS rebinding.
  *
  * <p>Thread-safe; its threads keep no JVM alive.
  */

@@ -4,7 +4,7 @@ import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 
-/** Where a stage attempt stands, in the words of Spark's interface. */
+/** The state of a stage attempt, as the Spark UI names it. */
 enum StageState {
     ACTIVE,
     COMPLETE,
@@ -12,7 +12,7 @@ enum StageState {
     PENDING,
     SKIPPED;
 
-    /** Of an attempt that began. */
+    /** Returns the state of an attempt that has started. */
     static StageState of(StageLog stage) {
         if (stage.completed() > 0) {
             return stage.failureReason().isEmpty() ? COMPLETE : FAILED;
@@ -20,7 +20,7 @@ enum StageState {
         return ACTIVE;
     }
 
-    /** What its task attempts counted together, those that run included. */
+    /** Returns the sum of a measure over its task attempts, including running ones. */
     static long sum(StageLog stage, Measure measure) {
         TaskTable tasks = stage.tasks();
         long sum = 0;

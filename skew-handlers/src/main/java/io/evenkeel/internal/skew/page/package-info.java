@@ -1,4 +1,4 @@
-/** Pages and a REST interface for browsers and tools: of a session that runs, and of event logs. */
+/** The web UI and the REST API, for a running session and for event logs. */
 @NullMarked
 package io.evenkeel.internal.skew.page;
 

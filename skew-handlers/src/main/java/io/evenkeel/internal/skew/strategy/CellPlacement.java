@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Cuts the keys of a join into cells and deals these out to reducers: the largest first, those of a key to the reducers that
- * have least (list scheduling, Graham 1969).
+ * Splits the keys of a join into cells and assigns these to reducers: the largest first, each key's cells to the least
+ * loaded reducers (list scheduling, Graham 1969).
  *
- * <p>So no two reducers ever differ by more than the largest cell: before a key is dealt out they don't, those that get a cell
- * had least, and cells become no larger. The heaviest one is at most that much above an even share, and a cell is a quarter
- * of a share, unless the key may not be cut so finely. What comes on top are keys that nobody counted, which fall as they hash.
+ * <p>So no two reducers ever differ by more than the largest cell: before a key is assigned they don't, those that get
+ * a cell had the least load, and cells become no larger. The heaviest one is at most that much above an even share, and
+ * a cell is a quarter of a share, unless the key may not be split so finely. Keys that were not counted add to that,
+ * and are placed by their hash.
  *
  * <p>Stateless.
  */
@@ -30,11 +31,11 @@ final class CellPlacement {
     private record Load(int reducer, double work) {}
 
     /**
-     * Where each key goes.
+     * Returns the grid of each key.
      *
-     * @param keys what was counted, by hash
-     * @param share what a reducer has to do when all do the same
-     * @param mostCells into how many cells a key is cut at most
+     * @param keys the counts, by hash
+     * @param share the work of a reducer under perfect balance
+     * @param mostCells the maximum number of cells per key
      */
     static Map<Long, Grid> place(JoinType type, Map<Long, KeyCounts> keys, double share, int reducers, int mostCells) {
         List<Cut> cuts = new ArrayList<>();
@@ -63,7 +64,9 @@ final class CellPlacement {
         return placed;
     }
 
-    /** Enough cells that each has a quarter of a share, laid out so that the fewest rows are copied. */
+    /**
+     * Returns a grid with enough cells that each has a quarter of a share, laid out so that the fewest rows are copied.
+     */
     private static Grid cut(JoinType type, KeyCounts counts, double share, int mostCells) {
         boolean copiesLeft = Legality.mayCopy(type, Side.LEFT);
         boolean copiesRight = Legality.mayCopy(type, Side.RIGHT);

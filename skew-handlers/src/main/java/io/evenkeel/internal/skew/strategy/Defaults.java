@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.strategy;
 import io.evenkeel.dataset.SkewStep;
 import java.util.Optional;
 
-/** What is done where the program leaves it to us. Stateless. */
+/** The default parameters of the strategies. Stateless. */
 final class Defaults {
 
     private static final double SAMPLE = 0.1;

@@ -48,7 +48,7 @@ final class Grids implements Serializable {
         return hashes.length;
     }
 
-    /** Which keys are cut, and how finely. */
+    /** Returns a description of which keys are split, and how finely. */
     String describe() {
         long cut = Arrays.stream(grids).filter(grid -> grid.cells() > 1).count();
         int most = Arrays.stream(grids).mapToInt(Grid::cells).reduce(others.cells(), Math::max);

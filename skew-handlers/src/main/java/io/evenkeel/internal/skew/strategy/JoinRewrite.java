@@ -86,7 +86,7 @@ final class JoinRewrite<K, V, W> {
         }
     }
 
-    /** What is legal of: a broadcast, then splitting. */
+    /** Tries a broadcast and then splitting, as far as each is legal. */
     private void auto() {
         if (Legality.mayCopy(type, Side.LEFT) || Legality.mayCopy(type, Side.RIGHT)) {
             ByteSize threshold =

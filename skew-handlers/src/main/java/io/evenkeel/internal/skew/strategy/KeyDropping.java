@@ -17,7 +17,7 @@ final class KeyDropping {
 
     private KeyDropping() {}
 
-    /** Rows without those of given keys. */
+    /** Returns the rows without those of the given keys. */
     static <K, V> KeptRows<K, V> drop(SkewRewriting rewriting, KeyedDataset<K, V> rows, List<?> keys) {
         List<String> texts = keys.stream().map(KeySample::textOf).toList();
         LongAccumulator dropped = rewriting.counter("rows dropped by " + rewriting.callSite() + ", keys " + texts);
@@ -28,7 +28,9 @@ final class KeyDropping {
         return new KeptRows<>(rewriting.pipe(rows, new DropOperator<>(new ArrayList<>(keys), dropped)), texts, dropped);
     }
 
-    /** The keys with most rows, by a sample; keys that are too long to be kept in a sample are not among them. */
+    /**
+     * Returns the keys with most rows, by a sample; keys that are too long to be stored in a sample are not among them.
+     */
     @SuppressWarnings("NullAway") // the null key is a key
     static <K> List<Object> hottest(SkewRewriting rewriting, KeyedDataset<K, ?> rows, SkewStep.DropHottest step) {
         List<Object> keys = new ArrayList<>();

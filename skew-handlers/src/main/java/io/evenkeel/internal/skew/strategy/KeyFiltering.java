@@ -45,7 +45,7 @@ final class KeyFiltering {
                         .map(filter -> rewriting.pipe(rows, new RuntimeFilterOperator<>(filter)));
     }
 
-    /** What a task tells: how many keys it has seen, and their hashes unless they are too many. */
+    /** A task's result: the number of keys that it has seen, and their hashes unless there are too many. */
     record Seen(long keys, List<long[]> hashes) {}
 
     /** Hashes, as long as they are few enough. Confined to one thread. */
@@ -58,7 +58,7 @@ final class KeyFiltering {
             this.most = most;
         }
 
-        /** False once they are too many. */
+        /** Adds a task's result; returns false once there are too many keys. */
         boolean addAll(Seen more) {
             keys += more.keys();
             hashes.addAll(more.hashes());

@@ -8,9 +8,9 @@ import io.evenkeel.internal.plan.JoinType;
 import java.util.Locale;
 
 /**
- * Of which side of a join rows may be copied. Each copy meets a part of the other side's rows only, so it can't know
- * whether the row has a match at all: a side whose rows stay without a match can't be copied, nor one whose rows are given
- * once however many matches they have. Stateless.
+ * Decides which side of a join may be replicated. Each copy is joined with only a part of the other side, so it can't
+ * know whether the row has any match: a side whose unmatched rows are preserved can't be replicated, nor one whose rows
+ * are emitted once however many matches they have. Stateless.
  *
  * <pre>
  *               copy right, spread left    copy left, spread right    both (grid)
@@ -35,9 +35,9 @@ final class Legality {
     }
 
     /**
-     * Refuses to copy a side.
+     * Rejects replicating a side if that is illegal.
      *
-     * @param strategy what would do it, in words
+     * @param strategy the strategy's name for messages
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this side may not be copied
      */
     static void requireCopy(CallSite site, String strategy, JoinType type, Side copied) {
@@ -47,7 +47,7 @@ final class Legality {
     }
 
     /**
-     * Refuses a strategy that has to copy some side where none may be.
+     * Rejects a strategy that has to copy some side where none may be.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if neither side may be copied
      */

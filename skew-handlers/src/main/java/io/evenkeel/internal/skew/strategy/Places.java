@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Places {
 
-    /** So many tries for each reducer; who is not lucky by then goes to any. */
+    /** The number of tries per reducer; a part that has no matching number by then goes to any reducer. */
     private static final int TRIES = 30;
 
     private final int reducers;
@@ -24,7 +24,7 @@ final class Places {
     private int[] ofNulls = new int[0];
 
     /** The numbers of one key's parts. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody writes to it
+    @SuppressWarnings("ArrayRecordComponent") // the array is never modified
     private record Numbered(@Nullable Object key, int[] parts) {}
 
     Places(int reducers) {

@@ -48,7 +48,7 @@ final class ReduceRewrite<K, V, C> {
         return reduced.orElseGet(() -> rewriting.combine(rows, partitions));
     }
 
-    /** All values of each key, where the steps have made nothing else of them. */
+    /** Returns all values of each key, if no step has aggregated them. */
     KeyedDataset<K, Iterable<V>> grouped() {
         return rewriting.group(rows, partitions);
     }

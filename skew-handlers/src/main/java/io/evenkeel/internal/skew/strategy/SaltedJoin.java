@@ -7,8 +7,8 @@ import io.evenkeel.internal.plan.JoinType;
 import java.util.OptionalInt;
 
 /**
- * A join under salted keys: rows of the keys that are spread are dealt out over the cells of a grid and copied to those of
- * the rows they meet; all others are joined as ever, in the same shuffle. Stateless.
+ * A join under salted keys: rows of the keys that are spread are distributed over the cells of a grid and copied to
+ * those of the rows that they match; all others are joined as usual, in the same shuffle. Stateless.
  */
 final class SaltedJoin {
 
@@ -27,7 +27,7 @@ final class SaltedJoin {
         return join(rewriting, type, left, right, Grids.ofAll(grid), partitions);
     }
 
-    /** Spreads what the grids say, and null keys that match nothing over all reducers. */
+    /** Spreads keys according to the grids, and null keys that match nothing over all reducers. */
     static <K> KeyedDataset<K, Object> join(
             SkewRewriting rewriting,
             JoinType type,

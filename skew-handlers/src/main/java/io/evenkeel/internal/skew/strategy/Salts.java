@@ -10,15 +10,17 @@ import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deals out salts that are the same when a partition is computed again: by the row's place among the salted rows of its
- * partition, or where rows may come in another order, by what the row holds. Never by chance. Confined to a task's thread.
+ * Assigns salts that are the same when a partition is recomputed: by the row's position among the salted rows of its
+ * partition or, if the row order may change, by the row's content. They are never random. Confined to a task's thread.
  */
 abstract class Salts {
 
     /** A salt from 0 to {@code salts - 1} for the next row. */
     abstract int next(long keyHash, @Nullable Object value, int salts);
 
-    /** @param promise what the rows to be salted promise */
+    /**
+     * @param promise the determinism of the rows to be salted
+     */
     static Salts of(Determinism promise, TaskContext context) {
         return promise == Determinism.UNORDERED
                 ? new ByContent(context.codecs().tagged(), RoutingChecksum.of(context))
@@ -54,7 +56,7 @@ abstract class Salts {
         }
 
         @Override
-        @SuppressWarnings("NullAway") // the codec that takes anything takes null
+        @SuppressWarnings("NullAway") // the tagged codec accepts null
         int next(long keyHash, @Nullable Object value, int salts) {
             encoded.reset();
             codec.write(DetachedRows.detach(value), encoded);

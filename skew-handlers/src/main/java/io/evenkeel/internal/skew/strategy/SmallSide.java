@@ -25,16 +25,17 @@ final class SmallSide {
     private SmallSide() {}
 
     /**
-     * What a partition's task returns: its rows, or none if they are too large.
+     * The result of a partition's task: its rows, or none if they are too large.
      *
      * @param limit the most that the whole side may take on the task's executor
      */
     record Gathered(boolean isTooLarge, long bytes, long limit, List<BroadcastSide.Block> blocks) {}
 
     /**
-     * The rows of a side, in the order of partitions. Gives up, and keeps nothing, as soon as they take more than a limit as
-     * objects; so at no time a task holds more than the limit, and the driver no more than it and what tasks that still run
-     * hold. Whatever the limit, it also gives up before the rows crowd the heap of the driver or of an executor.
+     * Returns the rows of a side, in the order of partitions. Gives up, and retains nothing, as soon as they take more
+     * than a limit as objects; so at no time a task holds more than the limit, and the driver no more than it and what
+     * tasks that still run hold. Whatever the limit, it also gives up before the rows crowd the heap of the driver or
+     * of an executor.
      */
     static <K, V> Optional<BroadcastSide> fetch(
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> side, long limit) {

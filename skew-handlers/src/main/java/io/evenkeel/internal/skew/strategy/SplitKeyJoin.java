@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a sample says of the keys of a join, and whether they are to be spread over several reducers, which depends on how many
+ * The sampled key counts of a join, and whether they are to be spread over several reducers, which depends on how many
  * there are. Immutable.
  */
 final class SplitKeyJoin {
@@ -28,7 +28,7 @@ final class SplitKeyJoin {
 
     private final double nulls;
 
-    /** All that a join has to do. */
+    /** The total work of the join. */
     private final double work;
 
     private SplitKeyJoin(JoinType type, int mostCells, Map<Long, KeyCounts> keys, double nulls, double work) {
@@ -39,7 +39,7 @@ final class SplitKeyJoin {
         this.work = work;
     }
 
-    /** Looks at a sample of both sides. */
+    /** Samples both sides. */
     static <K> SplitKeyJoin sample(
             SkewRewriting rewriting,
             JoinType type,
@@ -59,7 +59,7 @@ final class SplitKeyJoin {
             work += counts.work(type);
         }
         work += Math.max(0, otherLefts) + Math.max(0, otherRights);
-        if (type.givesPairs()) { // each of the other rows is reckoned to meet one
+        if (type.givesPairs()) { // each of the other rows is assumed to have one match
             work += Math.max(0, Math.max(otherLefts, otherRights));
         }
         return new SplitKeyJoin(type, step.maxSalts(), keys, nulls == null ? 0 : nulls.left() + nulls.right(), work);
@@ -96,7 +96,7 @@ final class SplitKeyJoin {
         return most + others / reducers > HOT_FROM * share;
     }
 
-    /** The keys that were counted, spread over so many reducers. */
+    /** Returns the keys that were counted, spread over so many reducers. */
     Grids grids(int reducers) {
         return Grids.of(CellPlacement.place(type, keys, share(reducers), reducers, mostCells));
     }

@@ -13,11 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives rows of one side of a join salted keys: spreads them, and copies them to where they meet the other side's. A null
- * key that matches nothing is spread over all parts there are, apart from those of the other side. Immutable.
+ * Gives rows of one side of a join salted keys: spreads them, and copies them to the cells of the other side's matching
+ * rows. A null key that matches nothing is spread over all parts there are, apart from those of the other side.
+ * Immutable.
  *
- * @param promise what the rows promise
- * @param reducers how many there are; looked at for keys that are meant for some of them, and for null keys
+ * @param promise the determinism of the rows
+ * @param reducers their number; used for keys that are meant for some of them, and for null keys
  * @param spreadsNulls whether null keys are spread over all reducers; else they are keys like others
  */
 record SpreadOperator<K, V>(

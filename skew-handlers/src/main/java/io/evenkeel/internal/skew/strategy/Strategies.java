@@ -49,7 +49,7 @@ public final class Strategies implements SkewStrategies {
         return KeyFiltering.filter(rewriting, rows, bytes, hashes);
     }
 
-    /** Refuses what would give other rows, before anything runs. */
+    /** Rejects steps that would change the result, before anything runs. */
     private static void checkJoin(CallSite site, JoinType type, SkewStep step) {
         if (step instanceof SkewStep.TwoStage) {
             throw misplaced(site, "two-stage aggregation does not apply to joins; use Skew.splitKeys()");

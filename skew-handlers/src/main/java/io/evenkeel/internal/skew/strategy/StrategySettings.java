@@ -5,7 +5,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Setting;
 
 /**
- * How skewed operations are rewritten where the program does not say. Immutable.
+ * The defaults for rewriting skewed operations. Immutable.
  *
  * @param broadcastThreshold how much memory a side may take that is broadcast, as objects
  * @param smallFiles up to this size the files of a side are small

@@ -4,7 +4,7 @@ import io.evenkeel.internal.format.file.ColumnFormat;
 import io.evenkeel.internal.format.file.TableFormat;
 import java.util.List;
 
-/** Tells the skew that a column of data files would give a shuffle. Immutable. */
+/** Reports the skew that a shuffle by a column of data files would have. Immutable. */
 public final class DataDiagnosis {
 
     private final DataReport report;
@@ -20,7 +20,7 @@ public final class DataDiagnosis {
      * @param column whose values are the keys
      * @param partitions of the shuffle
      * @param redactKeys whether reports show hashes in place of keys
-     * @param input what was said of the files
+     * @param input the explicit options for reading the files
      * @param formats those that are known beside CSV and JSON lines
      * @param tables the table formats whose directories may be inputs
      * @throws io.evenkeel.error.EngineException if a file can't be read or lacks the column

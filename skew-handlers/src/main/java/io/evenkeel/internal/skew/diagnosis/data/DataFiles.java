@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a column of the files that jobs read, as jobs read them: CSV with a heading, JSON lines, or a format that was found
- * beside; told by what they begin with.
+ * Reads a column of the files that jobs read, as jobs read them: CSV with a header, JSON lines, or the format of
+ * another module, detected from the first bytes.
  */
 final class DataFiles {
 
@@ -34,7 +34,7 @@ final class DataFiles {
     private final List<ColumnFormat> formats;
     private final List<Lacking> lacking = new ArrayList<>();
 
-    /** How many files have the column, and how many rows were left out that can't be read. */
+    /** How many files have the column, and how many unreadable rows were skipped. */
     private int having;
 
     private long badRows;
@@ -50,7 +50,7 @@ final class DataFiles {
      * Reads into a survey.
      *
      * @param column its name; in JSON lines parts of a path are separated by dots
-     * @param input what was said of the files
+     * @param input the explicit options for reading the files
      * @param formats those that are tried before CSV and JSON
      */
     DataFiles(String column, KeySurvey survey, DataInput input, List<ColumnFormat> formats) {
@@ -108,7 +108,7 @@ final class DataFiles {
         }
     }
 
-    /** Reads a column of a file, or with none a null for each row; false for a file without anything. */
+    /** Reads a column of a file, or a null for each row if no column is given; returns false for an empty file. */
     private boolean read(InputFile file, @Nullable String wanted, boolean isAlone) {
         byte[] head = file.head(CompressionDetector.HEAD_BYTES);
         try {

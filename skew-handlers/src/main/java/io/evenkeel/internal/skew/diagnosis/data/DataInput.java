@@ -13,12 +13,12 @@ import java.util.Set;
 /**
  * The options for reading data files, which override detection. Immutable.
  *
- * @param csv how they are written
- * @param skipsBadRows whether rows of CSV that can't be read are left out
+ * @param csv their dialect
+ * @param skipsBadRows whether rows of CSV that can't be read are skipped
  */
 public record DataInput(CsvOptions csv, boolean skipsBadRows) {
 
-    /** Nothing said. */
+    /** No explicit options. */
     public static final DataInput UNSAID =
             new DataInput(CsvOptions.of(TextOptions.ofFields(TextSettings.from(Configuration.empty()), 1)), false);
 
@@ -39,7 +39,7 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
             "--bad-rows");
 
     /**
-     * The same with what a flag says.
+     * Returns these options with a flag applied.
      *
      * @throws IllegalArgumentException if it can't have this value; the message names both
      */

@@ -33,7 +33,7 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
         return (survey.exact() ? "" : "more than ") + Words.count(survey.distinctAtLeast()) + " distinct keys";
     }
 
-    /** For a terminal. */
+    /** Returns the report for a terminal. */
     String text() {
         StringBuilder text = new StringBuilder();
         text.append(verdict.headline()).append('\n');
@@ -59,7 +59,7 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
         text.append("    ").append(Words.sentence(advice.reason())).append('\n');
     }
 
-    /** For tools; the format is described in {@code docs/diagnosis.md} and only grows. */
+    /** Returns the report as JSON; the format is described in {@code docs/diagnosis.md} and only grows. */
     String json() {
         StringWriter text = new StringWriter();
         JsonFactory factory =
@@ -102,7 +102,7 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
         json.writeEndObject();
     }
 
-    /** One page without a network. */
+    /** Returns the report as a self-contained page. */
     String html() {
         List<PageParts.Bar> bars = survey.top().stream()
                 .map(key -> new PageParts.Bar(

@@ -60,17 +60,17 @@ final class KeyCounts {
         return occurrences;
     }
 
-    /** How much the true count of a key may be above the one in the table; 0 while all is exact. */
+    /** Returns the maximum undercount of a key; 0 while the counts are exact. */
     long error() {
         return error;
     }
 
-    /** How many different keys there are, at least; exactly while all is exact. */
+    /** Returns a lower bound on the number of distinct keys, which is exact while the counts are. */
     int distinctAtLeast() {
         return counts.size();
     }
 
-    /** The keys with the highest counts, at most so many. */
+    /** Returns up to {@code most} keys with the highest counts. */
     List<Key> top(int most) {
         return counts.entrySet().stream()
                 .sorted(Comparator.comparingLong((Map.Entry<String, long[]> entry) -> -entry.getValue()[0])

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What is counted of a column: its keys, and how many rows each reducer of this engine would get. The rows of a reducer
+ * The statistics of a column: its keys, and how many rows each reducer of this engine would get. The rows of a reducer
  * are exact however many keys there are. Confined to one thread.
  */
 final class KeySurvey {
@@ -33,7 +33,7 @@ final class KeySurvey {
         add(key, key);
     }
 
-    /** A row with a key of any type, by whose hash rows are dealt out, and its text, which is counted. */
+    /** Adds a row: its key's hash determines the reducer, and the key's string is counted. */
     void add(Object key, String text) {
         rows++;
         keys.add(text);
@@ -71,7 +71,7 @@ final class KeySurvey {
         return keys.top(TOP);
     }
 
-    /** A key's share of all rows, at least. */
+    /** Returns a key's share of all rows, at least. */
     double share(long count) {
         return rows == 0 ? 0 : Math.min(1, count / (double) rows);
     }
@@ -91,7 +91,7 @@ final class KeySurvey {
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2.0;
     }
 
-    /** How many times its even share the fullest reducer gets. */
+    /** Returns how many times its even share the fullest reducer gets. */
     double imbalance() {
         return rows == 0 ? 1 : largestLoad() / meanLoad();
     }

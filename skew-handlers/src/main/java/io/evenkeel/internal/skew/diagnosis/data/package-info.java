@@ -1,4 +1,4 @@
-/** What skew a column of data files would give a join or an aggregation. */
+/** Predicts the skew of a join or an aggregation on a column of data files. */
 @NullMarked
 package io.evenkeel.internal.skew.diagnosis.data;
 

@@ -35,7 +35,7 @@ final class DatabricksParts {
                 directory.toString(), parts.stream().map(LogPart::of).toList(), List.of(), false);
     }
 
-    /** What a part sorts by; empty if the file is none. The current period sorts behind all dates. */
+    /** Returns a part's sort key; empty if the file is not a part. The current period sorts after all dates. */
     private static String period(Path file) {
         Matcher matcher = PART.matcher(LogDirectory.nameOf(file));
         if (!matcher.matches()) {

@@ -30,9 +30,9 @@ public final class FoundLogs implements AutoCloseable {
     private FoundLogs() {}
 
     /**
-     * Looks at a file, a directory or a zip archive.
+     * Finds the logs in a file, a directory or a zip archive.
      *
-     * @throws EngineException if nothing is there or it can't be read
+     * @throws EngineException if it is missing or can't be read
      */
     public static FoundLogs under(Path path) {
         if (!Files.exists(path)) {
@@ -74,7 +74,7 @@ public final class FoundLogs implements AutoCloseable {
         return List.copyOf(sources);
     }
 
-    /** Whether the path may hold several applications, and files that are none are passed over. */
+    /** Returns whether the path may hold several applications, so that files that are not logs are skipped. */
     public boolean manyExpected() {
         return manyExpected;
     }
@@ -86,7 +86,7 @@ public final class FoundLogs implements AutoCloseable {
         }
     }
 
-    /** Reading is over: what can't be closed changes no result, and the others still close. */
+    /** Reading has ended: a failure to close changes no result, and the other resources are still closed. */
     private static void closeQuietly(Closeable resource) {
         try {
             resource.close();
@@ -119,7 +119,7 @@ public final class FoundLogs implements AutoCloseable {
         manyExpected = directory.sources().size() != 1;
     }
 
-    /** One that can't be opened is passed over like any other file that is no log. */
+    /** An archive that can't be opened is skipped like any other file that is not a log. */
     private void addArchiveAmongOthers(Path archive) {
         int before = sources.size();
         try {

@@ -29,7 +29,9 @@ enum LogCodec {
     GZIP,
     ZIP;
 
-    /** Includes the lengths in an LZ4 block header, which tell it from text that starts with the same letters. */
+    /**
+     * Includes the lengths in an LZ4 block header, which distinguish it from text that starts with the same letters.
+     */
     private static final int HEAD_BYTES = 21;
 
     private static final int MAX_SNAPPY_CHUNK_BYTES = 16 << 20;
@@ -38,7 +40,7 @@ enum LogCodec {
     /** How often a stream may be compressed again inside another one. */
     private static final int MAX_LAYERS = 4;
 
-    /** The codec of a stream that can be marked; leaves the stream where it was. */
+    /** Returns the codec of a stream that supports mark, without consuming any bytes. */
     static LogCodec detect(InputStream in) throws IOException {
         in.mark(HEAD_BYTES);
         byte[] head = in.readNBytes(HEAD_BYTES);
@@ -56,11 +58,11 @@ enum LogCodec {
         if (start.startsWith("\u0082SNAPPY\0")) {
             return SNAPPY;
         }
-        // Two letters alone could begin a text: an LZF chunk goes on with its type, 0 or 1.
+        // Two letters alone could begin a text: an LZF chunk continues with its type, 0 or 1.
         return start.startsWith("ZV\0") || start.startsWith("ZV\1") ? LZF : PLAIN;
     }
 
-    /** Whether a file is a zip archive, which holds files of its own. */
+    /** Returns whether a file is a zip archive, which holds files of its own. */
     static boolean isArchive(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return ZipArchive.begins(in.readNBytes(HEAD_BYTES));
@@ -68,9 +70,9 @@ enum LogCodec {
     }
 
     /**
-     * Unpacks every layer of compression. A zip archive inside stays packed: it holds files, not a stream.
+     * Decompresses every layer of compression. A zip archive inside is left as it is: it holds files, not a stream.
      *
-     * @throws IOException if the first bytes of a layer are damaged
+     * @throws IOException if the first bytes of a layer are corrupt
      */
     static InputStream unpack(InputStream raw) throws IOException {
         InputStream in = buffered(raw);

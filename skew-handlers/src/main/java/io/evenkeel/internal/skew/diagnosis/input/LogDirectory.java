@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a directory holds: the parts of one rolling log, the parts of one Databricks log, or logs of many applications.
+ * The logs in a directory: the parts of one rolling log, the parts of one Databricks log, or logs of many applications.
  * Immutable.
  */
 final class LogDirectory {
@@ -34,7 +34,7 @@ final class LogDirectory {
         return List.copyOf(sources);
     }
 
-    /** Zip archives among the files; what they hold is not among the sources. */
+    /** Returns the zip archives among the files; their content is not among the sources. */
     List<Path> archives() {
         return List.copyOf(archives);
     }
@@ -43,7 +43,7 @@ final class LogDirectory {
         return manyExpected;
     }
 
-    /** Adds what the directory holds; true if it is a single log in parts. */
+    /** Adds the directory's logs; returns true if it is a single log in parts. */
     private boolean collect(Path directory, int depth) throws IOException {
         List<Path> files = new ArrayList<>();
         List<Path> directories = new ArrayList<>();

@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.xerial.snappy.SnappyError;
 
 /**
- * The lines of one file of an event log, as bytes in a buffer that is used again for every line. A damaged or cut stream
- * ends early and says why; a line over the limit is skipped and counted. Confined to one thread; owns its stream.
+ * The lines of one file of an event log, as bytes in a buffer that is reused for every line. A corrupt or truncated
+ * stream ends early and records why; a line over the limit is skipped and counted. Confined to one thread; owns its
+ * stream.
  */
 public final class LogLines implements AutoCloseable {
 
@@ -52,7 +53,9 @@ public final class LogLines implements AutoCloseable {
         return false;
     }
 
-    /** Where the line lies, from {@link #start()} on; valid until the next call of {@link #next()}. */
+    /**
+     * Returns the buffer that holds the line, from {@link #start()} on; valid until the next call of {@link #next()}.
+     */
     public byte[] buffer() {
         return buffer;
     }
@@ -80,7 +83,7 @@ public final class LogLines implements AutoCloseable {
         return skippedLines;
     }
 
-    /** Why the stream ended before its end, if it did. */
+    /** Returns why the stream ended early, if it did. */
     public Optional<String> damage() {
         return damage;
     }
@@ -90,7 +93,7 @@ public final class LogLines implements AutoCloseable {
         try {
             in.close();
         } catch (IOException | RuntimeException e) {
-            // Nothing was written, and what was read has been judged already.
+            // Nothing was written, and the input has already been processed.
             exhausted = true;
         }
     }
@@ -131,7 +134,7 @@ public final class LogLines implements AutoCloseable {
         position = withFeed ? to + 1 : to;
     }
 
-    /** Looks at eight bytes at once: a byte is a line feed where nothing is left after both are compared bit by bit. */
+    /** Scans eight bytes at a time: XOR with line feeds leaves a zero byte at each match. */
     private int indexOfLineFeed(int from) {
         byte[] bytes = buffer;
         int eights = from;
@@ -150,7 +153,7 @@ public final class LogLines implements AutoCloseable {
         return -1;
     }
 
-    /** Moves the last bytes, the beginning of a line, to the front and leaves room behind them. */
+    /** Moves the last bytes, the beginning of a line, to the front and leaves room after them. */
     private void keepLast(int kept) {
         System.arraycopy(buffer, filled - kept, buffer, 0, kept);
         position = 0;
@@ -171,7 +174,7 @@ public final class LogLines implements AutoCloseable {
                 bytesRead += read;
             }
         } catch (IOException | RuntimeException | SnappyError e) {
-            // Codecs report damage with any of these; what came before it is sound.
+            // Codecs report corruption with any of these; the earlier data is valid.
             exhausted = true;
             damage = Optional.of(e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
         }

@@ -28,13 +28,13 @@ public final class LogPart {
         return new LogPart(name, () -> in);
     }
 
-    /** How messages call it. */
+    /** Returns its name for messages. */
     public String name() {
         return name;
     }
 
     /**
-     * Opens it; what it is compressed with is told by its first bytes.
+     * Opens it; its compression is detected from its first bytes.
      *
      * @param maxLineBytes lines above are skipped and counted
      * @throws EngineException if it can't be opened
@@ -57,7 +57,7 @@ public final class LogPart {
         InputStream open() throws IOException;
     }
 
-    /** A stream whose compression is damaged from its first bytes on. */
+    /** A stream whose compression is corrupt from its first bytes on. */
     private static final class DamagedStream extends InputStream {
 
         private final InputStream raw;

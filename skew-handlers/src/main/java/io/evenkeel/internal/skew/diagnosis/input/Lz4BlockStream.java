@@ -13,8 +13,8 @@ import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * The blocks that lz4-java's block output stream writes, one stream or several after each other. Sizes in a damaged
- * header are refused before memory is taken for them. Confined to one thread; owns the stream under it.
+ * The blocks that lz4-java's block output stream writes, one stream or several after each other. Sizes in a corrupt
+ * header are rejected before memory is allocated for them. Confined to one thread; owns the stream under it.
  *
  * <pre>
  * "LZ4Block" | token 1 | compressed bytes 4 LE | original bytes 4 LE | checksum 4 LE | compressed bytes …

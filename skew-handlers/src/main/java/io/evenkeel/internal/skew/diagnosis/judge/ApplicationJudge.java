@@ -40,15 +40,15 @@ public final class ApplicationJudge {
     }
 
     /**
-     * Makes a judge.
+     * Creates a judge.
      *
-     * @param redactKeys whether hashes stand in place of keys
+     * @param redactKeys whether hashes replace keys
      */
     public ApplicationJudge(boolean redactKeys) {
         this.redactKeys = redactKeys;
     }
 
-    /** What is said about an application; its tasks are no longer needed afterwards. */
+    /** Returns the verdict on an application; its tasks are no longer needed afterwards. */
     public ApplicationVerdict judge(ApplicationLog application, String source) {
         StagePlans plans = new StagePlans(application);
         Remedies remedies = new Remedies(application, plans);
@@ -116,7 +116,7 @@ public final class ApplicationJudge {
                 conclusion.savingMillis());
     }
 
-    /** What is said about one attempt of a stage, also while the application runs; empty if the log lacks it. */
+    /** Returns the verdict on one attempt of a stage, also while the application runs; empty if the log lacks it. */
     public Optional<StageVerdict> judgeStage(ApplicationLog application, int stageId, int attempt) {
         StagePlans plans = new StagePlans(application);
         return application.stages().stream()
@@ -235,7 +235,7 @@ public final class ApplicationJudge {
                 .toList();
     }
 
-    /** When and where the longest tasks ran. */
+    /** Returns when and where the longest tasks ran. */
     private static List<TaskBar> bars(ApplicationLog application, StageTasks tasks) {
         TaskTable table = tasks.table();
         long first = Cores.firstLaunch(table);
@@ -256,7 +256,7 @@ public final class ApplicationJudge {
                 .toList();
     }
 
-    /** Tasks per step of the time axis from 0 to the longest task. */
+    /** Returns the tasks per step of the time axis from 0 to the longest task. */
     private static List<Integer> histogram(long[] durations) {
         long most = 0;
         for (long duration : durations) {

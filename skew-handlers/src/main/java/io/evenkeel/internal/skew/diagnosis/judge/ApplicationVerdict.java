@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What is said about one application.
+ * The verdict on one application.
  *
  * @param source the file or directory it was read from
  * @param engineVersion of Evenkeel, if it wrote the log; else empty
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param estimates how long it would take with other numbers of executors
  * @param graphs of those queries that matter most
  * @param lanes how busy the executors were
- * @param warnings what is missing or damaged in the log
+ * @param warnings what is missing or corrupt in the log
  * @param findings the failure first, then the largest saving first
  * @param recoverableMillis what the replay saves without all findings
  */
@@ -68,7 +68,7 @@ public record ApplicationVerdict(
         warnings = List.copyOf(warnings);
     }
 
-    /** What wrote the log, and its version. */
+    /** Returns the engine that wrote the log, and its version. */
     public String engine() {
         return engineVersion.isEmpty() ? "Spark " + sparkVersion : "Evenkeel " + engineVersion;
     }
@@ -78,7 +78,7 @@ public record ApplicationVerdict(
         return lanes.stream().allMatch(lane -> lane.executor().equals("driver"));
     }
 
-    /** When it began, to the minute; empty if the log doesn't tell. */
+    /** Returns its start time, to the minute; empty if the log lacks it. */
     public String began() {
         return startedAt <= 0 ? "" : MINUTES.format(Instant.ofEpochMilli(startedAt)) + " UTC";
     }
@@ -100,7 +100,7 @@ public record ApplicationVerdict(
                 .toList();
     }
 
-    /** The stages that read hot keys without much harm, this time. */
+    /** Returns the stages that read hot keys without much harm, this time. */
     public List<StageVerdict> unharmedByHotKeys() {
         Set<Integer> reported = findings.stream()
                 .filter(finding -> finding.worst().isPresent())

@@ -135,7 +135,7 @@ final class Cluster {
         return (int) Math.min(MAX_CORES, sum > 0 ? Math.max(1, Math.round(sum)) : 0);
     }
 
-    /** The share of the cores that ran no task of any stage between two times, from 0 to 1. */
+    /** Returns the share of the cores that ran no task of any stage between two times, from 0 to 1. */
     double idleShare(long from, long to) {
         double slots = 0;
         for (ExecutorLog executor : application.executors()) {
@@ -154,7 +154,7 @@ final class Cluster {
         return executor.cores() / coresPerTask;
     }
 
-    /** The part of a time in which an executor lived; of a moment 0 or 1. */
+    /** Returns the fraction of an interval in which an executor was alive; 0 or 1 for an instant. */
     private static double lived(ExecutorLog executor, long from, long to) {
         long begin = Math.max(from, executor.added());
         long end = executor.removed() == 0 ? to : Math.min(to, executor.removed());
@@ -176,7 +176,7 @@ final class Cluster {
     /** Tasks with the time in which any of them ran. */
     private record Busy(TaskTable tasks, long from, long to) {
 
-        /** What they worked between two times, all together. */
+        /** Returns their total task time between two times. */
         double millis(long begin, long end) {
             double sum = 0;
             for (int row = 0; row < tasks.rows(); row++) {

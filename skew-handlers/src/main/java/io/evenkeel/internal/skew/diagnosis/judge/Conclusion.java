@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How an application ended, what cost it time, and what is said first.
+ * How an application ended, what cost it time, and its headline.
  *
  * @param findings the failure first, then the largest saving first
  * @param savingMillis of all findings together

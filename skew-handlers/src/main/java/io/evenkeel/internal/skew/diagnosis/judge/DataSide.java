@@ -4,11 +4,11 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 enum DataSide {
     READ("reads"),
     WRITTEN("writes"),
-    /** What a join or {@code explode} put out inside the task. */
+    /** The output of a join or {@code explode} inside the task. */
     MADE("outputs"),
-    /** What a filter let through. */
+    /** The output of a filter. */
     KEPT("keeps"),
-    /** What a join read, whose output the log does not count. */
+    /** The input of a join whose output the log does not count. */
     PAIRED("reads");
 
     private final String verb;

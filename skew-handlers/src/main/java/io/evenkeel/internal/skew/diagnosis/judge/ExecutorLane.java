@@ -13,9 +13,9 @@ import java.util.List;
 /**
  * How busy an executor was while the application ran.
  *
- * @param cores 0 if the log doesn't say
- * @param percent which part of its cores ran tasks, in each of equal parts of the application's time; -1 while the executor
- *     did not live
+ * @param cores 0 if the log lacks it
+ * @param percent which part of its cores ran tasks, in each of equal parts of the application's time; -1 while the
+ *     executor did not live
  */
 public record ExecutorLane(String executor, String host, int cores, List<Integer> percent) {
 

@@ -5,7 +5,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.util.regex.Pattern;
 
-/** Tells whether the skew extension for Spark SQL covers a skewed stage, as far as the log shows. Immutable. */
+/** Determines whether the skew extension for Spark SQL covers a skewed stage, as far as the log shows. Immutable. */
 final class ExtensionAdvice {
 
     private static final String EXTENSION = "io.evenkeel.spark.SkewExtension";

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The condition of an equi-join, translated from the plan back to SQL over the sides {@code a} and {@code b}. What
- * cannot be translated becomes a placeholder, so that the code fails instead of joining other rows.
+ * The condition of an equi-join, translated from the plan back to SQL over the sides {@code a} and {@code b}. A part
+ * that cannot be translated becomes a placeholder, so that the code fails instead of joining other rows.
  *
  * @param own the key columns of {@code a}
  * @param other the key columns of {@code b}

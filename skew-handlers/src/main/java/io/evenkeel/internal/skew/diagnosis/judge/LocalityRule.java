@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tells whether tasks waited for the executors that have their data, while others had nothing to do. Stateless. */
+/**
+ * Determines whether tasks waited for the executors that have their data, while others had nothing to do. Stateless.
+ */
 final class LocalityRule {
 
     static final String WAIT = "spark.locality.wait";
-    /** The others go before the first, each for one step away from the data. */
+    /** The others override the first, each for one locality level. */
     static final List<String> WAITS = List.of(WAIT, WAIT + ".process", WAIT + ".node", WAIT + ".rack");
 
     private static final Pattern NO_TIME = Pattern.compile("0+[a-z]*");
@@ -76,7 +78,7 @@ final class LocalityRule {
                         .allMatch(wait -> NO_TIME.matcher(wait.strip()).matches());
     }
 
-    /** Spark calls a task PROCESS_LOCAL also if any executor is as good: where no data lies on one. */
+    /** Spark calls a task PROCESS_LOCAL also if any executor is as good: that is, if no executor stores its data. */
     private static boolean prefersExecutors(StageLog stage) {
         return stage.rdds().isEmpty()
                 || stage.rdds().stream()

@@ -2,7 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import java.util.Locale;
 
-/** What is said beside the classes of stages. */
+/** The kinds of observations besides the classes of stages. */
 public enum ObservationKind {
     FAILED_ATTEMPTS(false),
     SPECULATIVE_COPIES(false),
@@ -29,7 +29,7 @@ public enum ObservationKind {
         this.advises = advises;
     }
 
-    /** Whether it says what to do, and so has a run on Apache Spark that does it. */
+    /** Returns whether it gives advice, which a run on Apache Spark then tests. */
     public boolean advises() {
         return advises;
     }

@@ -7,7 +7,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Tells whether a stage has too few or too many tasks for its data and its cores. Stateless but for the stage. */
+/** Determines whether a stage has too few or too many tasks for its data and its cores. Stateless but for the stage. */
 final class PartitionRule {
 
     private static final double EMPTY_SHARE = 0.5;
@@ -47,7 +47,7 @@ final class PartitionRule {
         this.cores = facts.cores();
     }
 
-    /** Most partitions have nothing, and the others little: their ratios say nothing. */
+    /** Detects that most partitions are empty and the others small, so that their ratios are meaningless. */
     Optional<StageFinding> empty() {
         long[] data = tasks.recordsUsable() ? tasks.records() : tasks.bytes();
         long least = tasks.recordsUsable() ? DataSkewRule.MIN_RECORDS : DataSkewRule.MIN_BYTES;

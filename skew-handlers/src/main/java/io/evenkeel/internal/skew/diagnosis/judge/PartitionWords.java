@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 
-/** Says who decided the number of a stage's tasks. */
+/** Describes what determined the number of a stage's tasks. */
 final class PartitionWords {
 
     private PartitionWords() {}

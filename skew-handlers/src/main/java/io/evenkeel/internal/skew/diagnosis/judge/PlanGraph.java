@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The stages of a query, or of a job that belongs to none, and how rows went from one to the next.
  *
- * @param title what the query is called; empty if the log doesn't say
+ * @param title the query's name; empty if the log lacks it
  * @param boxes in the order in which they ran
  * @param whole whether all stages of the query are among them
  */
@@ -39,7 +39,7 @@ public record PlanGraph(String title, List<Box> boxes, List<Edge> edges, boolean
     public record Operator(String name, long rows, long millis) {}
 
     /**
-     * Rows that went from one stage to another, by their places among the boxes.
+     * Rows that went from one stage to another, by their indexes among the boxes.
      *
      * @param rows -1 if the log doesn't say
      * @param bytes -1 if the log doesn't say

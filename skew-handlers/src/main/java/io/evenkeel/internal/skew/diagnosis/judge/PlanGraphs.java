@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Draws up the graphs of those queries that findings are in, or that took longest. Confined to one thread. */
+/** Builds the graphs of those queries that findings are in, or that took longest. Confined to one thread. */
 final class PlanGraphs {
 
     private static final int MAX_GRAPHS = 5;
@@ -29,7 +29,7 @@ final class PlanGraphs {
     private static final String WRITTEN_ROWS = "shuffle records written";
     private static final String WRITTEN_BYTES = "shuffle bytes written";
     private static final String MADE_ROWS = "number of output rows";
-    /** What Spark puts between operators. */
+    /** The wrapper nodes that Spark puts between operators. */
     private static final Pattern WRAPPER =
             Pattern.compile("WholeStageCodegen.*|InputAdapter|AdaptiveSparkPlan|ColumnarToRow"
                     + "|AQEShuffleRead|CustomShuffleReader|.*QueryStage|.*Exchange|.*SubqueryBroadcast|SerializeFromObject"
@@ -136,7 +136,7 @@ final class PlanGraphs {
         return broadcast(from.plan(), to.plan());
     }
 
-    /** What is broadcast has no shuffle: its topmost operator stands right below the exchange of the other stage. */
+    /** A broadcast has no shuffle: its topmost operator is directly below the exchange of the other stage. */
     private Optional<long[]> broadcast(StagePlan from, StagePlan to) {
         int above = from.nodes().get(0).parent();
         List<PlanNode> all = application
@@ -182,7 +182,7 @@ final class PlanGraphs {
         return found;
     }
 
-    /** The longest of the times that Spark keeps for an operator: some are parts of others. */
+    /** Returns the longest of the times that Spark records for an operator: some include others. */
     private static long millis(StageLog stage, PlanNode node) {
         double longest = 0;
         for (PlanMetric metric : node.metrics()) {

@@ -4,7 +4,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import java.util.List;
 
 /**
- * What to do about a stage.
+ * A recommended change to a stage.
  *
  * @param kind what it changes
  * @param title the change in one line
@@ -18,7 +18,8 @@ import java.util.List;
  * @param rddCode the call in Spark's RDD API; empty if there is none
  * @param sqlCode statement or settings for Spark SQL; empty if there is none
  * @param limits what it can't do, and advice that would do harm here
- * @param extensionFlags options of {@code spark-submit} to try first, since they need no change to the job; may be empty
+ * @param extensionFlags options of {@code spark-submit} to try first, since they need no change to the job; may be
+ *     empty
  */
 public record Remedy(
         RemedyKind kind,

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The texts and code of all remedies, from {@code remedies.txt}, which describes its format. Immutable. */
+/** The descriptions and code of all remedies, from {@code remedies.txt}, which describes its format. Immutable. */
 final class RemedyCatalog {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");

@@ -4,8 +4,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What a remedy changes, with the interfaces of Spark that it has code for. Each of these has a run on Apache Spark that
- * follows the code and looks whether the trouble is gone, or its cause named: what can't be shown to work is not said.
+ * The kind of change that a remedy makes, with the Spark APIs that it has code for. Each has a run on Apache Spark that
+ * applies the code and checks that the problem is gone or its cause identified: advice that can't be shown to work is
+ * not given.
  */
 public enum RemedyKind {
     BROADCAST_SMALL_SIDE(Code.RDD, Code.SQL),

@@ -87,12 +87,12 @@ final class RepeatedWork {
                     && !other.goesOnWith(this);
         }
 
-        /** Both sides of a join may begin with the same numbers; only another query does the work anew. */
+        /** Both sides of a join may begin with the same numbers; only another query repeats the work. */
         private boolean isLater(Work other) {
             return stage.plan().execution() != other.stage.plan().execution();
         }
 
-        /** Whether it reads what the other made: what that one did belongs to its own lineage. */
+        /** Returns whether it reads the other's output, so that the other's work is part of its own lineage. */
         private boolean goesOnWith(Work other) {
             return stage.plan().lineage().containsAll(other.stage.plan().nodes());
         }

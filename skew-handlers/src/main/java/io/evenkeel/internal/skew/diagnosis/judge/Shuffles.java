@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a log of this engine says of the shuffles that a stage reads and writes. Stateless. */
+/** Extracts the logged facts on the shuffles that a stage reads and writes. Stateless. */
 final class Shuffles {
 
     private static final int MAX_KEYS = 10;
 
     private Shuffles() {}
 
-    /** The hot keys of what a stage reads, those with the largest share first. */
+    /** Returns the hot keys of a stage's input, those with the largest share first. */
     static List<HotKey> hotKeys(ApplicationLog application, StageLog stage, boolean redactKeys) {
         List<HotKey> found = new ArrayList<>();
         for (int parent : stage.parents()) {
@@ -44,8 +44,8 @@ final class Shuffles {
     }
 
     /**
-     * What all tasks of a stage were to read, as the stages before it wrote it; nothing where the log lacks one of these, or a
-     * task that never started may have had a part.
+     * Returns the total input of a stage, as its parent stages wrote it; zeros if the log lacks one of these, or a task
+     * that never started may have had a part.
      */
     static StageTasks.Left left(ApplicationLog application, StageLog stage, StagePlan plan) {
         if (stage.succeeded() || StageTasks.of(stage).count() != stage.declaredTasks()) {
@@ -82,8 +82,9 @@ final class Shuffles {
     }
 
     /**
-     * What was written into each shuffle that a stage of a SQL query reads, as its plan counts it: of a join the left side
-     * first. A stage that adaptive execution planned again has parents that never ran, but the same shuffles.
+     * Returns the amount written to each shuffle that a stage of a SQL query reads, as its plan counts it: of a join
+     * the left side first. A stage that adaptive execution planned again has parents that never ran, but the same
+     * shuffles.
      */
     static List<Long> written(ApplicationLog application, StagePlan plan, String metric) {
         List<Long> found = new ArrayList<>();

@@ -23,7 +23,7 @@ final class SkewAdvice {
     /** A join side up to this size fits into the memory of every executor. */
     private static final long BROADCAST_BYTES = 200L << 20;
 
-    /** AQE coalesces smaller partitions unless it is told not to, which would undo a split. */
+    /** AQE coalesces smaller partitions unless that is disabled, which would undo a split. */
     private static final long MIN_COALESCED_KILOBYTES = 1_024;
 
     /** The types of joins that keep their result if one side is salted or the other is broadcast. */

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
-/** What is wrong with a stage, if anything. */
+/** The problem of a stage, if any. */
 public enum StageClass {
     /** Some tasks have far more bytes or records than the others. */
     DATA_SKEW("data-skew", "data skew"),
@@ -18,7 +18,7 @@ public enum StageClass {
     TOO_MANY_TASKS("too-many-tasks", "too many tasks"),
     /** Tasks write what doesn't fit their memory to disk. */
     SPILL("spill", "spill"),
-    /** Most partitions are empty and the others small: ratios say nothing. */
+    /** Most partitions are empty and the others small: ratios are meaningless. */
     EMPTY_PARTITIONS("empty-partition-artefact", "mostly empty partitions"),
     NONE("none", "none");
 
@@ -35,7 +35,7 @@ public enum StageClass {
         return key;
     }
 
-    /** Its name for people. */
+    /** Returns its display name. */
     public String label() {
         return label;
     }

@@ -13,15 +13,16 @@ import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
 /**
- * The tasks of a stage attempt, one per partition: the attempt that succeeded first, or, where the stage came to no end, the
- * one that ran longest. Data of a task is what it read; where a stage reads nothing that is counted, what it wrote. A task
- * that never ended reported nothing: it counts with its part of what others left over. Confined to one thread.
+ * The tasks of a stage attempt, one per partition: the attempt that succeeded first, or, where the stage came to no
+ * end, the one that ran longest. A task's data is its input or, if the stage reads nothing that is counted, its output.
+ * A task that never ended reported nothing: it counts with its share of the data that the others did not read. Confined
+ * to one thread.
  */
 final class StageTasks {
 
     /** Above this share of tasks with records but no bytes, the bytes were not counted for all of them. */
     private static final double UNCOUNTED_SHARE = 0.1;
-    /** A task that was stopped earlier tells nothing of how long it would have taken. */
+    /** A task that was stopped earlier does not indicate how long it would have taken. */
     static final long TELLING_MILLIS = 5_000;
 
     private static final long SHORT_MILLIS = 100;
@@ -84,9 +85,9 @@ final class StageTasks {
     }
 
     /**
-     * The tasks of a stage.
+     * Returns the tasks of a stage.
      *
-     * @param left what all of them were to read; 0 if the log doesn't tell
+     * @param left their total input; 0 if the log lacks it
      */
     static StageTasks of(StageLog stage, Left left) {
         TaskTable table = stage.tasks();
@@ -252,6 +253,6 @@ final class StageTasks {
         return false;
     }
 
-    /** What the tasks of a stage were to read together; 0 where the log doesn't tell. */
+    /** The total input of a stage's tasks; 0 if the log lacks it. */
     record Left(long bytes, long records) {}
 }

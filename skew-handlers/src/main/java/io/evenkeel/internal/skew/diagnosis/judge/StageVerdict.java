@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is said about one stage attempt. Times are milliseconds; ratios are NaN where the median is 0.
+ * The verdict on one stage attempt. Times are milliseconds; ratios are NaN where the median is 0.
  *
  * @param stageClass what is wrong
  * @param explanation the class in a sentence, with the numbers it rests on

@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Finds tasks that took far longer than the others, and why. To be asked only where the data is level. */
-@SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
+/** Finds tasks that took far longer than the others, and why. Called only if the data is balanced. */
+@SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
 final class StragglerRule {
 
     private static final int MIN_TASKS = 4;
@@ -46,7 +46,7 @@ final class StragglerRule {
     /** Of all slow tasks together, above the median. */
     private final double extraMillis;
 
-    /** Takes the tasks whose extra time has a known, harmless cause. */
+    /** Accepts a test for the tasks whose extra time has a known, harmless cause. */
     private StragglerRule(StageFacts facts, IntPredicate excused) {
         this.tasks = facts.tasks();
         this.cluster = facts.cluster();

@@ -38,12 +38,12 @@ public final class Words {
         return scaled(bytes, 1024, BYTE_UNITS, " ");
     }
 
-    /** The same for whole bytes. */
+    /** Returns a size, given in bytes. */
     public static String bytes(long bytes) {
         return bytes((double) bytes);
     }
 
-    /** The same for whole counts. */
+    /** Returns an integer count as text. */
     public static String count(long count) {
         return count((double) count);
     }
@@ -53,7 +53,7 @@ public final class Words {
         return count < 10_000 ? String.format(Locale.ROOT, "%.0f", count) : scaled(count, 1000, COUNT_UNITS, "");
     }
 
-    /** The same for whole milliseconds. */
+    /** Returns a duration, given in milliseconds. */
     public static String time(long millis) {
         return time((double) millis);
     }
@@ -74,7 +74,7 @@ public final class Words {
         return minutes / 60 + " h" + (minutes % 60 == 0 ? "" : " " + minutes % 60 + " min");
     }
 
-    /** A ratio, such as {@code 11.5x}; a dash where it says nothing. */
+    /** Returns a ratio, such as {@code 11.5x}; a dash if it is undefined. */
     public static String ratio(double ratio) {
         if (Double.isNaN(ratio)) {
             return "-";
@@ -94,7 +94,7 @@ public final class Words {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
     }
 
-    /** Cuts a name from the log to a length that fits into a sentence. */
+    /** Truncates a name from the log to a length that fits into a sentence. */
     public static String cut(String text) {
         return text.length() <= MAX_NAME ? text : text.substring(0, MAX_NAME) + "…";
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What pages show of an application and no verdict needs. Empty unless it was asked for. Confined to one thread, as the rest of
- * the log.
+ * The details of an application that only the web UI needs. Empty unless requested. Confined to one thread, as the rest
+ * of the log.
  */
 public final class ApplicationDetails {
 
@@ -24,7 +24,7 @@ public final class ApplicationDetails {
     String user = "";
 
     /**
-     * Where an executor keeps blocks.
+     * The block manager of an executor.
      *
      * @param address host and port
      */
@@ -75,7 +75,7 @@ public final class ApplicationDetails {
         return Collections.unmodifiableMap(environment.getOrDefault(part, Map.of()));
     }
 
-    /** Those that are persisted. */
+    /** Returns the persisted datasets. */
     public Collection<DatasetLog> datasets() {
         return Collections.unmodifiableCollection(datasets.values());
     }
@@ -84,7 +84,7 @@ public final class ApplicationDetails {
         return Optional.ofNullable(executors.get(id));
     }
 
-    /** Who ran the application; empty if the log lacks it. */
+    /** Returns the user who ran the application; empty if the log lacks it. */
     public String user() {
         return user;
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** What a log says about one application. Confined to one thread; the parser fills it, then it is only read. */
+/** One application as its event log records it. Confined to one thread; the parser fills it, then it is only read. */
 public final class ApplicationLog {
 
     private static final int MAX_SETTINGS = 2_000;
@@ -54,7 +54,9 @@ public final class ApplicationLog {
     List<String> notes = List.of();
     LogQuality quality = new LogQuality(0, 0, 0, 0, 0, 0, false);
 
-    /** A stage attempt, new if it was never heard of; above the limit one that is not part of the application. */
+    /**
+     * Returns a stage attempt, creating it if it is unknown; above the limit, one that is not added to the application.
+     */
     StageLog stage(int stageId, int attempt) {
         StageLog known = stages.get(key(stageId, attempt));
         if (known != null) {
@@ -90,7 +92,7 @@ public final class ApplicationLog {
         sql.put(execution.id(), new SqlExecution(execution.id(), execution.description(), nodes, execution.adaptive()));
     }
 
-    /** Keeps what the driver counted for an operator. */
+    /** Records a driver-side metric of an operator. */
     void driverMetric(long accumulator, long value) {
         if (driverMetrics.size() < MAX_DRIVER_METRICS || driverMetrics.containsKey(accumulator)) {
             driverMetrics.put(accumulator, value);
@@ -113,18 +115,18 @@ public final class ApplicationLog {
         }
     }
 
-    /** Adds the tasks that run, for a look at the application while it is written. */
+    /** Adds the tasks that run, for a snapshot of the application while it is written. */
     void showRunning(long now) {
         alive(now);
         stages.values().forEach(stage -> stage.showRunning(now));
     }
 
-    /** Takes them out again. */
+    /** Removes the running tasks again. */
     void hideRunning() {
         stages.values().forEach(StageLog::hideRunning);
     }
 
-    /** Forgets stages and jobs that have ended, the oldest first; gives how many tasks are left. */
+    /** Evicts stages and jobs that have ended, the oldest first; returns how many tasks are left. */
     int forgetOldest(int mostTasks, int mostStages) {
         int tasks =
                 stages.values().stream().mapToInt(stage -> stage.tasks().rows()).sum();
@@ -149,7 +151,7 @@ public final class ApplicationLog {
         return tasks;
     }
 
-    /** Changes what is known of the shuffle that a stage writes. */
+    /** Updates the facts on the shuffle that a stage writes. */
     void shuffle(int stage, int shuffle, UnaryOperator<ShuffleLog> change) {
         if (stage >= 0 && (shuffles.size() < MAX_STAGES || shuffles.containsKey(stage))) {
             ShuffleLog known = shuffles.getOrDefault(stage, new ShuffleLog(shuffle, "", "", 0, List.of()));
@@ -205,12 +207,12 @@ public final class ApplicationLog {
         return engineVersion;
     }
 
-    /** How many events the log's writer says are missing. */
+    /** Returns the number of events that the log's writer reports as dropped. */
     public long missingEvents() {
         return missingEvents;
     }
 
-    /** What is known of the shuffle that a stage writes. */
+    /** Returns the facts on the shuffle that a stage writes. */
     public Optional<ShuffleLog> shuffleOf(int stage) {
         return Optional.ofNullable(shuffles.get(stage));
     }
@@ -239,7 +241,7 @@ public final class ApplicationLog {
         return Math.max(ended, lastSeen);
     }
 
-    /** What the driver counted for an operator of a SQL plan; 0 if nothing. */
+    /** Returns a driver-side metric of a SQL operator; 0 if there is none. */
     public long driverMetric(long accumulator) {
         return driverMetrics.getOrDefault(accumulator, 0L);
     }
@@ -256,12 +258,12 @@ public final class ApplicationLog {
         return environmentSeen;
     }
 
-    /** Whether the file's name says that the application was still running. */
+    /** Returns whether the file's name indicates that the application was still running. */
     public boolean inProgressName() {
         return inProgressName;
     }
 
-    /** Whether the log has more stages, jobs or executors than are kept. */
+    /** Returns whether the log has more stages, jobs or executors than are retained. */
     public boolean overLimit() {
         return overLimit;
     }
@@ -274,17 +276,17 @@ public final class ApplicationLog {
         return quality;
     }
 
-    /** What only pages show; empty unless the reader was asked for it. */
+    /** Returns the details for the web UI; empty unless they were requested. */
     public ApplicationDetails details() {
         return details;
     }
 
-    /** What is missing, as the files of the log show it. */
+    /** Returns notes on the parts of the log that are missing. */
     public List<String> notes() {
         return notes;
     }
 
-    /** Stage attempts in the order in which they were first heard of. */
+    /** Returns the stage attempts in the order of their first events. */
     public Collection<StageLog> stages() {
         return Collections.unmodifiableCollection(stages.values());
     }

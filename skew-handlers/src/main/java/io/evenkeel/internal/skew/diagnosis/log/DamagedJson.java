@@ -2,7 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 
 import java.io.Serial;
 
-/** A line that is no whole JSON value. Has no stack, as a damaged log may hold millions of such lines. */
+/** A line that is not a complete JSON value. Has no stack trace, as a corrupt log may hold millions of such lines. */
 final class DamagedJson extends RuntimeException {
 
     @Serial

@@ -8,11 +8,11 @@ import java.util.Map;
 
 /**
  * Reads lines of an event log into applications. A line changes the application only once it was read to its end, so a
- * damaged one leaves no half-read values. Confined to one thread.
+ * corrupt one leaves no half-read values. Confined to one thread.
  *
  * <p>This file is long because it has a method for each type of event.
  */
-@SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
+@SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
 final class EventReader {
 
     private static final byte[] USUAL_START = "{\"Event\":\"".getBytes(StandardCharsets.US_ASCII);
@@ -43,7 +43,7 @@ final class EventReader {
         this.taskEnds = new TaskEndReader(detailed);
     }
 
-    /** Reads one line; false if it is damaged. */
+    /** Reads one line; returns false if it is corrupt. */
     boolean read(byte[] buffer, int start, int length) {
         try {
             String event = usualName(buffer, start, length);
@@ -95,7 +95,7 @@ final class EventReader {
         return application;
     }
 
-    /** Forgets what is oldest where more than this is kept: for applications that run for days. */
+    /** Evicts the oldest data above these limits, for applications that run for days. */
     void keepLatest(int tasks, int stages) {
         if (measuredTasks > tasks || application.stages().size() > stages) {
             measuredTasks = application.forgetOldest(tasks / 2, stages / 2);
@@ -125,7 +125,7 @@ final class EventReader {
         sparkEvents += EventNames.isSpark(event) ? 1 : 0;
     }
 
-    /** Events that tell nothing the report needs are not parsed, only looked at for a cut. */
+    /** Events that the report does not need are not parsed, only checked for truncation. */
     private boolean skip(String event, byte[] buffer, int start, int length) {
         if (buffer[start + length - 1] != '}') {
             damagedLines++;
@@ -372,7 +372,7 @@ final class EventReader {
         return message;
     }
 
-    /** A log begins; behind the end of an application this is the log of another one. */
+    /** A log begins; after the end of an application this is the log of another one. */
     private Runnable readLogStart(JsonCursor cursor) {
         String version = "";
         while (cursor.nextField()) {

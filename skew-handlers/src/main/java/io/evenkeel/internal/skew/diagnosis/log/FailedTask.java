@@ -1,10 +1,10 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
 /**
- * A task attempt that failed, with what its error said.
+ * A task attempt that failed, with its error.
  *
  * @param problem class and first line of the error
- * @param bytes what it had read when it died; 0 where the log doesn't say
+ * @param bytes what it had read when it died; 0 if the log lacks it
  * @param outOfMemory whether the error is a shortage of memory
  */
 public record FailedTask(

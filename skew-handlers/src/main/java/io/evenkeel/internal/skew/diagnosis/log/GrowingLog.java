@@ -4,8 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.Function;
 
 /**
- * An application as its event log tells of it while it is written. What is oldest is forgotten where it becomes too much.
- * Thread-safe: one lock, which holds up the log's writer and nobody else.
+ * An application whose event log is still being written. The oldest data is evicted above a limit. Thread-safe: one
+ * lock, which blocks only the log's writer.
  */
 public final class GrowingLog {
 
@@ -17,7 +17,7 @@ public final class GrowingLog {
     @GuardedBy("this")
     private boolean isLooking;
 
-    /** Takes some whole lines. */
+    /** Adds complete lines. */
     public synchronized void add(byte[] lines, int length) {
         int start = 0;
         for (int i = 0; i < length; i++) {
@@ -32,10 +32,10 @@ public final class GrowingLog {
     }
 
     /**
-     * Looks at the application as it is now, the tasks that run included.
+     * Returns a view's result for the application's current state, including running tasks.
      *
      * @param now milliseconds since 1970
-     * @param view must not let anything of the application out that it holds itself, and not look again
+     * @param view must not leak the application's own state, or call this method again
      */
     public synchronized <T> T look(long now, Function<ApplicationLog, T> view) {
         if (isLooking) {

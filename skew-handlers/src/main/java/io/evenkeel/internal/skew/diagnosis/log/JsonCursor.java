@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class JsonCursor {
 
-    /** Larger numbers are damage: sizes end at a pebibyte, times in the year 36,000. */
+    /** Larger numbers are corrupt: sizes end at a pebibyte, times in the year 36,000. */
     private static final long MAX_NUMBER = 1L << 50;
 
     private static final int MAX_DIGITS = 18;
@@ -30,13 +30,13 @@ final class JsonCursor {
     private int depth;
     private String name = "";
     private boolean damaged;
-    /** Whether the value at the current place was neither entered nor skipped. */
+    /** Whether the value at the current position was neither entered nor skipped. */
     private boolean pending = true;
 
     /**
-     * Stands on the value that begins in the buffer.
+     * Creates a cursor at the value that starts in the buffer.
      *
-     * @throws DamagedJson if nothing is there, as all methods do where the value is cut or no JSON
+     * @throws DamagedJson if there is none; all methods throw it if the value is truncated or is not JSON
      */
     JsonCursor(byte[] buffer, int start, int length, FieldNames names) {
         this.names = names;
@@ -100,14 +100,16 @@ final class JsonCursor {
         return true;
     }
 
-    /** Leaves the object entered last without looking at its other fields. */
+    /** Leaves the object entered last without reading its other fields. */
     void leaveObject() {
         skipPending();
         skipTo(1);
         depth--;
     }
 
-    /** Skips the current value and a comma; false, behind the bracket, if the object or array ends. */
+    /**
+     * Skips the current value and a comma; returns false, positioned after the bracket, if the object or array ends.
+     */
     private boolean toNextIn(char bracket) {
         boolean first = !pending && isOpening(buffer[place - 1]);
         skipPending();
@@ -135,7 +137,7 @@ final class JsonCursor {
         return name;
     }
 
-    /** A whole number from 0 on, also written as a string; 0 if it is something else. */
+    /** Returns a non-negative integer, which may be written as a string; 0 for any other value. */
     long number() {
         return number(0);
     }
@@ -159,7 +161,7 @@ final class JsonCursor {
             return absent;
         }
         if (negative || value > MAX_NUMBER) {
-            // Spark writes -1 for "none"; anything else below zero is damage.
+            // Spark writes -1 for "none"; anything else below zero is corrupt.
             damaged |= !negative || value != 1;
             return absent;
         }
@@ -184,7 +186,7 @@ final class JsonCursor {
         return buffer[place] == 't';
     }
 
-    /** A string without credentials, cut at a length; empty if it is something else. */
+    /** Returns a string, redacted and truncated; empty for any other value. */
     String text(int maxLength) {
         if (!pending || buffer[place] != '"') {
             return "";
@@ -198,7 +200,7 @@ final class JsonCursor {
         return text.length() <= maxLength ? text : text.substring(0, maxLength);
     }
 
-    /** Reads to the end of the value the cursor was made for, so that damage in its rest shows. */
+    /** Reads to the end of the value that the cursor was created for, to detect corruption in its rest. */
     void finish() {
         skipPending();
         if (depth > 0) {
@@ -256,7 +258,7 @@ final class JsonCursor {
                 || letter == 'E';
     }
 
-    /** Skips behind the bracket that closes so many levels. */
+    /** Skips past the bracket that closes so many levels. */
     private void skipTo(int levels) {
         int open = levels;
         while (place < end) {
@@ -275,7 +277,7 @@ final class JsonCursor {
         throw new DamagedJson("cut");
     }
 
-    /** Skips behind a string; true if it holds escapes. */
+    /** Skips past a string; returns true if it has escapes. */
     private boolean skipString() {
         byte[] bytes = buffer;
         int at = place + 1;

@@ -5,7 +5,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
  *
  * @param lines lines that are not empty
  * @param events lines that are events known to this version or to the listeners of other products
- * @param damagedLines lines that are no JSON, or whose fields have impossible values
+ * @param damagedLines lines that are not JSON, or whose fields have impossible values
  * @param unknownEvents events whose name is not one of Spark's
  * @param longLines lines over the limit
  * @param cut whether the last line or the compressed stream ends in the middle

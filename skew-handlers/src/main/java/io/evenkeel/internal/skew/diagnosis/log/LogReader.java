@@ -8,7 +8,7 @@ import io.evenkeel.internal.skew.diagnosis.input.LogSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads an event log, all its parts, into the applications it tells of. Immutable. */
+/** Reads an event log, all its parts, into the applications that it describes. Immutable. */
 public final class LogReader {
 
     private static final int HEAD_LINES = 100;
@@ -21,9 +21,9 @@ public final class LogReader {
     }
 
     /**
-     * Makes a reader.
+     * Creates a reader.
      *
-     * @param detailed whether {@link ApplicationLog#details()} and measures that only pages show are read as well
+     * @param detailed whether {@link ApplicationLog#details()} and measures that only the web UI shows are read as well
      */
     public LogReader(ParseLimits limits, boolean detailed) {
         this.limits = limits;
@@ -31,7 +31,7 @@ public final class LogReader {
     }
 
     /**
-     * Reads a log. Damaged lines, unknown events and a cut end are counted, not refused.
+     * Reads a log. Corrupt lines, unknown events and a truncated end are counted, not rejected.
      *
      * @throws EngineException with {@link ErrorCode#MALFORMED_INPUT} if nothing in it is a Spark event
      */
@@ -74,7 +74,7 @@ public final class LogReader {
         return applications;
     }
 
-    /** Reads the first lines, up to the start of the application; what is behind them is not known then. */
+    /** Reads the first lines, up to the start of the application; the rest is not read. */
     public ApplicationLog readHead(LogSource source) {
         EventReader reader = new EventReader(limits, detailed);
         int lines = 0;

@@ -2,7 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 
 import java.util.List;
 
-/** Tells from an error's text whether a task died of memory. */
+/** Determines from an error's text whether a task ran out of memory. */
 final class MemoryShortage {
 
     private static final List<String> SIGNS = List.of(

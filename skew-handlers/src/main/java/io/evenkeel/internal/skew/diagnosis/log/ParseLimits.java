@@ -10,7 +10,7 @@ public record ParseLimits(int maxLineBytes, int maxTasks) {
 
     public static final ParseLimits DEFAULT = new ParseLimits(32 << 20, 1_000_000);
 
-    /** Refuses limits below one. */
+    /** Rejects limits below one. */
     public ParseLimits {
         if (maxLineBytes < 1 || maxTasks < 1) {
             throw new IllegalArgumentException("limits must be positive: " + maxLineBytes + ", " + maxTasks);

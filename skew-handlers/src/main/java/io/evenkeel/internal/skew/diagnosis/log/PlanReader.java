@@ -27,7 +27,7 @@ final class PlanReader {
     }
 
     /**
-     * Children come behind a node's name, so the generated code they belong to is known when they are read; a node whose
+     * Children follow a node's name, so the generated code they belong to is known when they are read; a node whose
      * fields are in another order only loses that number. Metrics come last.
      */
     private void readNode(JsonCursor json, int parent, int codegen) {

@@ -3,10 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * What an application tells while it runs: events as an event log would hold them, without the file. Confined to one
- * thread.
- */
+/** The events of a running application, as an event log would hold them, without the file. Confined to one thread. */
 public final class RunningLog {
 
     private final EventReader reader;
@@ -17,7 +14,7 @@ public final class RunningLog {
         this.reader = new EventReader(limits, false);
     }
 
-    /** Takes an event, one line of JSON. */
+    /** Adds an event, one line of JSON. */
     public void add(String event) {
         byte[] line = event.getBytes(StandardCharsets.UTF_8);
         bytes += line.length;
@@ -25,12 +22,12 @@ public final class RunningLog {
         reader.read(line, 0, line.length);
     }
 
-    /** Takes what is known of the keys that a stage shuffles, in place of what was known before. */
+    /** Replaces the known hot keys of a stage's shuffle. */
     public void hotKeys(int stageId, int shuffleId, long records, List<HotKeyLog> keys) {
         application().shuffle(stageId, shuffleId, known -> known.withHotKeys(records, keys));
     }
 
-    /** Takes how many events did not come, because nobody was quick enough to take them. */
+    /** Records the number of events that were dropped because the consumer was too slow. */
     public void missing(long events) {
         application().missingEvents = events;
     }
@@ -40,13 +37,13 @@ public final class RunningLog {
         return reader.isFull();
     }
 
-    /** The application as far as it is known; it changes with what is added. */
+    /** Returns the application so far; it changes as events are added. */
     public ApplicationLog application() {
         List<ApplicationLog> all = reader.applications();
         return all.get(all.size() - 1);
     }
 
-    /** The application when nothing more comes. */
+    /** Returns the application after its last event. */
     public ApplicationLog finish() {
         ApplicationLog application = application();
         application.quality =

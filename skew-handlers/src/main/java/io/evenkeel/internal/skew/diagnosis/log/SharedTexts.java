@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps one copy of texts that a log repeats, such as call sites; forgets all when full. Confined to one thread. */
+/** Interns strings that a log repeats, such as call sites; forgets all when full. Confined to one thread. */
 final class SharedTexts {
 
     private static final int MAX_TEXTS = 20_000;

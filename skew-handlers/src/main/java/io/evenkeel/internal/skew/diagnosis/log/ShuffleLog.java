@@ -3,11 +3,11 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.util.List;
 
 /**
- * What a log of this engine says of a shuffle beyond what Spark's events hold. Immutable.
+ * The facts on a shuffle that this engine logs beyond Spark's events. Immutable.
  *
  * @param writer which writer wrote it; empty if the log lacks it
  * @param reason why this one
- * @param records how many records were looked at for hot keys; 0 if the log lacks it
+ * @param records how many records were examined for hot keys; 0 if the log lacks it
  * @param hotKeys those with the most records first
  */
 public record ShuffleLog(int shuffleId, String writer, String reason, long records, List<HotKeyLog> hotKeys) {

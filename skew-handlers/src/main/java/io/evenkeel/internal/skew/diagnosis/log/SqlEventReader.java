@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what Spark SQL tells of its queries. Stateless. */
+/** Reads Spark SQL's query events. Stateless. */
 final class SqlEventReader {
 
     private static final String NAMES = "org.apache.spark.sql.execution.ui.SparkListener";

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads what an event says about a stage attempt into its {@link StageLog}. */
+/** Reads an event's description of a stage attempt into its {@link StageLog}. */
 final class StageInfoReader {
 
     private static final int MAX_NAME = 300;
@@ -29,7 +29,7 @@ final class StageInfoReader {
     private final TreeMap<Long, Long> accumulators = new TreeMap<>();
 
     /**
-     * Makes a reader for one stage.
+     * Creates a reader for one stage.
      *
      * @param detailed whether the program's accumulators are read
      */
@@ -38,7 +38,7 @@ final class StageInfoReader {
         this.detailed = detailed;
     }
 
-    /** Reads the value the cursor stands on; false if it is no stage. */
+    /** Reads the cursor's current value; returns false if it is not a stage. */
     boolean read(JsonCursor json) {
         if (!json.enterObject()) {
             return false;
@@ -62,12 +62,12 @@ final class StageInfoReader {
         return id >= 0;
     }
 
-    /** What was read, put into the application. */
+    /** Stores the parsed stage in the application. */
     void into(ApplicationLog application) {
         into(application.stage(id, attempt));
     }
 
-    /** What was read, as a stage that is part of no application. */
+    /** Returns the parsed stage, without adding it to an application. */
     StageLog alone() {
         StageLog stage = new StageLog(id, attempt);
         into(stage);

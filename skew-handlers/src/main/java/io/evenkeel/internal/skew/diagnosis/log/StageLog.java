@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** One attempt of a stage. Confined to one thread; the parser fills it, then it is only read. */
-@SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
+@SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
 public final class StageLog {
 
     private static final int MAX_FAILED_KEPT = 200;
@@ -71,7 +71,7 @@ public final class StageLog {
         running.computeIfPresent(taskId, (id, task) -> task.withProgress(measures));
     }
 
-    /** Adds the tasks that run, with the time until now, for a look at the stage. */
+    /** Adds the tasks that run, with the time until now, for a snapshot of the stage. */
     void showRunning(long now) {
         ended = tasks.rows();
         for (StartedTask task : running.values()) {
@@ -79,7 +79,7 @@ public final class StageLog {
         }
     }
 
-    /** Takes them out again. */
+    /** Removes the running tasks again. */
     void hideRunning() {
         tasks.cut(ended);
     }
@@ -166,7 +166,7 @@ public final class StageLog {
         return Arrays.binarySearch(accumulators, accumulator) >= 0;
     }
 
-    /** What an accumulator had summed up when the stage ended; 0 if it is none of the stage's. */
+    /** Returns an accumulator's value at the stage's end; 0 if the stage does not have it. */
     public long accumulated(long accumulator) {
         int place = Arrays.binarySearch(accumulators, accumulator);
         return place < 0 || place >= accumulated.length ? 0 : accumulated[place];

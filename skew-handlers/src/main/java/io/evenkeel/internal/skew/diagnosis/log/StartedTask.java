@@ -1,11 +1,11 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
 /**
- * A task attempt that a log saw start, and no more.
+ * A task attempt of which the log has only the start.
  *
- * @param measures what it counted so far, by {@link Measure}; empty if the log doesn't tell. Nobody changes it.
+ * @param measures its metrics so far, by {@link Measure}; empty if the log lacks them. Never modified.
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record StartedTask(
         int index, int attempt, int executor, Locality locality, boolean speculative, long launched, long[] measures) {
 

@@ -2,8 +2,8 @@ package io.evenkeel.internal.skew.diagnosis.log;
 
 import java.util.Arrays;
 
-/** One task end while it is read; used again for the next one. Confined to the parser. */
-@SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
+/** One task end while it is read; reused for the next one. Confined to the parser. */
+@SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
 final class TaskEnd {
 
     int stageId;

@@ -8,7 +8,7 @@ import java.util.Map;
  * The task attempts of one stage attempt, a column per measure. A column exists from its first value other than zero on,
  * so a stage pays only for what its tasks did. Confined to one thread.
  */
-@SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
+@SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
 public final class TaskTable {
 
     private static final int FIRST_ROWS = 8;
@@ -127,7 +127,7 @@ public final class TaskTable {
         return (flags[row] & SPECULATIVE) != 0;
     }
 
-    /** Whether the task read a cached partition; only logs of Spark 1 say so. */
+    /** Returns whether the task read a cached partition; only logs of Spark 1 record that. */
     public boolean readFromMemory(int row) {
         return (flags[row] & FROM_MEMORY) != 0;
     }

@@ -21,7 +21,7 @@ public final class UiDetails {
     record StageKey(int id, int attempt) {}
 
     /**
-     * What a task attempt added to an accumulator.
+     * A task attempt's update of an accumulator.
      *
      * @param value the accumulator's value afterwards
      */

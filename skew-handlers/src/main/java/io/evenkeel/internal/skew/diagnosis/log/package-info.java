@@ -1,4 +1,4 @@
-/** What an event log says about one application: its executors, jobs, stages and tasks. */
+/** One application as its event log records it: its executors, jobs, stages and tasks. */
 @NullMarked
 package io.evenkeel.internal.skew.diagnosis.log;
 

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the text of an exchange says of its shuffle. Examples, by version of Spark:
+ * Parses the shuffle's properties from the text of an exchange. Examples, by version of Spark:
  *
  * <pre>
  * 2.4  Exchange hashpartitioning(k#1, 200)

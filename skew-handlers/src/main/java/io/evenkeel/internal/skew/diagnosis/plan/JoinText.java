@@ -23,7 +23,7 @@ public record JoinText(List<String> leftKeys, List<String> rightKeys, String typ
     private static final Pattern NESTED_LOOP = Pattern.compile("\\w*NestedLoopJoin \\w+, (\\w+)(?:\\(\\w*\\))?(.*)");
     private static final Pattern CARTESIAN = Pattern.compile("\\w*CartesianProduct(.*)");
 
-    /** The build side stands before the condition, and the flags of broadcast joins after it. */
+    /** The build side comes before the condition, and the flags of broadcast joins after it. */
     private static final Pattern OTHER_ARGUMENTS = Pattern.compile("^(?:, (?:Gpu)?Build\\w+)|(?:, (?:true|false))+$");
 
     /** Copies the keys. */

@@ -2,7 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.plan;
 
 import java.util.Locale;
 
-/** What an operator does, as far as remedies differ. */
+/** The kind of an operator, as far as remedies differ. */
 public enum OperatorKind {
     JOIN,
     FULL_OUTER_JOIN,

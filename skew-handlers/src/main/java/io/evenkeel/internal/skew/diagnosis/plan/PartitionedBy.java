@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
 
-/** Who decided how many tasks a stage has. */
+/** The factor that determined how many tasks a stage has. */
 public enum PartitionedBy {
     /** {@code spark.sql.shuffle.partitions}. */
     SETTING,
@@ -16,7 +16,7 @@ public enum PartitionedBy {
     FILES,
     /** A table that is read through JDBC. */
     JDBC,
-    /** What the program made itself, or another source. */
+    /** Data that the program generated, or another source. */
     SOURCE,
     /** The partitions of a persisted dataset. */
     CACHE,

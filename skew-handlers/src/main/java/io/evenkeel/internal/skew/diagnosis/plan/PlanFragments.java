@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The operators of a SQL plan, cut where rows leave a stage: at exchanges, and where a persisted table or a subquery is
- * computed. A stage runs the part whose metrics its tasks reported. Of an exchange, what it writes belongs to the part
- * below and what is read from it to the part above. Confined to one thread.
+ * The operators of a SQL plan, split where rows leave a stage: at exchanges, and where a persisted table or a subquery
+ * is computed. A stage runs the part whose metrics its tasks reported. Of an exchange, what it writes belongs to the
+ * part below and what is read from it to the part above. Confined to one thread.
  */
 final class PlanFragments {
 
     private static final Pattern CODEGEN = Pattern.compile("(?:Gpu)?WholeStageCodegen \\((\\d{1,6})\\)");
-    /** Below a reused exchange stands a copy of one that is elsewhere in the plan. */
+    /** A reused exchange has a copy of another exchange of the plan below it. */
     private static final int COPY = -1;
 
     private final List<PlanNode> nodes;
@@ -76,7 +76,7 @@ final class PlanFragments {
         return node.name().contains("InMemoryTableScan") || node.name().contains("InMemoryRelation");
     }
 
-    /** Places of the operators that a stage ran, top down; empty if the plan has none of it. */
+    /** Returns the indexes of the operators that a stage ran, top down; empty if the plan has none of it. */
     List<Integer> of(StageLog stage) {
         Map<Integer, Integer> hits = new HashMap<>();
         for (Map.Entry<Long, Integer> metric : fragmentOfMetric.entrySet()) {
@@ -115,7 +115,9 @@ final class PlanFragments {
         }
     }
 
-    /** An operator with all below it, in whatever stage these ran; what a persisted table was made from is left out. */
+    /**
+     * Returns an operator with all below it, in whatever stage these ran; the lineage of a persisted table is omitted.
+     */
     List<PlanNode> lineage(int top) {
         List<PlanNode> below = new ArrayList<>();
         boolean[] included = new boolean[nodes.size()];

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a stage ran as its datasets show it: where there is no SQL plan, or the log lacks it. Stateless. */
+/** Derives a stage's plan from its datasets, if there is no SQL plan, or the log lacks it. Stateless. */
 final class RddPlan {
 
     private static final Pattern NAME = Pattern.compile("^([A-Za-z$][\\w$]*) at .*");

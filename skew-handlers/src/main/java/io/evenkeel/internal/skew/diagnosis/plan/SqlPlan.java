@@ -29,7 +29,7 @@ final class SqlPlan {
         this.fragments = new PlanFragments(query.nodes());
     }
 
-    /** What a stage ran of it; empty if the plan has nothing of the stage. */
+    /** Returns a stage's part of the plan; empty if it has none. */
     Optional<StagePlan> of(StageLog stage, boolean streaming, String callSite) {
         List<Integer> places = fragments.of(stage);
         if (places.isEmpty()) {

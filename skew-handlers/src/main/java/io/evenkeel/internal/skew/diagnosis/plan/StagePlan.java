@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a stage ran.
+ * The plan of a stage.
  *
- * @param operator that decides which task gets which row, such as {@code reduceByKey} or {@code SortMergeJoin}; empty if
- *     unknown
+ * @param operator that decides which task gets which row, such as {@code reduceByKey} or {@code SortMergeJoin}; empty
+ *     if unknown
  * @param kind what that operator does, as far as remedies differ
  * @param detail the operator with its arguments, from the SQL plan; empty without one
  * @param callSite line of the program; empty if unknown
@@ -51,12 +51,12 @@ public record StagePlan(
         return execution >= 0;
     }
 
-    /** What it works out, all stages before it included. */
+    /** Returns its computations, including those of all earlier stages. */
     public Steps steps() {
         return Steps.of(lineage);
     }
 
-    /** What it works out itself. */
+    /** Returns its own computations. */
     public Steps ownSteps() {
         return Steps.of(nodes);
     }

@@ -19,7 +19,7 @@ public final class StagePlans {
     private final Map<Integer, StageLog> stages = new HashMap<>();
     private final Language language;
 
-    /** Prepares looking at the stages of an application. */
+    /** Creates the lookup for the stages of an application. */
     public StagePlans(ApplicationLog application) {
         this.application = application;
         this.language = Language.of(application);
@@ -31,7 +31,7 @@ public final class StagePlans {
         }
     }
 
-    /** What a stage ran. */
+    /** Returns a stage's plan. */
     public StagePlan of(StageLog stage) {
         Optional<JobLog> job = job(stage);
         boolean streaming = job.map(JobLog::streaming).orElse(false);

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a stage works out, all stages before it included, without the numbers that Spark gives to columns and plans.
+ * The computations of a stage and all earlier stages, without the numbers that Spark gives to columns and plans.
  *
  * @param sources what is read, such as paths of files
  * @param conditions of filters and joins
  * @param early those that rows passed before the first function was called for each of them
- * @param expressions that are worked out for each row
+ * @param expressions that are evaluated for each row
  * @param aggregations keys and functions of them
  */
 public record Steps(
@@ -84,7 +84,7 @@ public record Steps(
                             expressions.add(expression);
                         }
                         if (calls(expression)) {
-                            early.clear(); // what was seen so far came later: a plan stands top down
+                            early.clear(); // the nodes seen so far run later: a plan is listed top down
                         }
                     }
                 }
@@ -125,8 +125,8 @@ public record Steps(
     }
 
     /**
-     * Whether both work out nearly the same. Spark leaves out what an action doesn't need, so one may do less; but where their
-     * conditions differ, they must have an expression in common that each row costs.
+     * Returns whether both compute nearly the same. Spark leaves out what an action doesn't need, so one may do less;
+     * but where their conditions differ, they must have an expression in common that each row costs.
      */
     public boolean isLike(Steps other) {
         boolean shares = expressions.stream().anyMatch(other.expressions::contains);
@@ -168,11 +168,11 @@ public record Steps(
         return sources.stream().allMatch(source -> source.startsWith("Range "));
     }
 
-    /** What is read and calculated, in short. */
+    /** Returns a summary of its sources and computations. */
     public String text() {
         List<String> parts = new ArrayList<>();
         parts.add("read " + cut(sources.stream().findFirst().orElse("")));
-        // A plan stands top down: what is done first comes last.
+        // A plan is listed top down, so the first step comes last.
         List<String> steps = new ArrayList<>(calculations());
         Collections.reverse(steps);
         steps.stream().limit(MAX_SAID).forEach(step -> parts.add(cut(step)));

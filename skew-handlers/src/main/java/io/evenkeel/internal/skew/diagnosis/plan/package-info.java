@@ -1,4 +1,4 @@
-/** What each stage of an application ran: its operators, and who decided the number of its tasks. */
+/** The plan of each stage of an application: its operators, and what determined the number of its tasks. */
 @NullMarked
 package io.evenkeel.internal.skew.diagnosis.plan;
 

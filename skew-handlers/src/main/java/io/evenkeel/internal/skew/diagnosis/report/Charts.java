@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Draws the charts of a page as SVG; what a chart shows is also said in its label, for screen readers. */
+/** Draws the charts of a page as SVG; each chart's label also describes its content, for screen readers. */
 final class Charts {
 
     private static final double WIDTH = 960;

@@ -67,7 +67,7 @@ public final class ComparisonReport {
                 .toList();
     }
 
-    /** What a stage is called in both runs. */
+    /** Returns a stage's label in both runs. */
     static String label(Comparison.Pair pair) {
         return both(pair, StageVerdict::label, " = ");
     }

@@ -6,7 +6,7 @@ import io.evenkeel.internal.skew.diagnosis.judge.Words;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says how long an application would take with more or fewer executors. Stateless. */
+/** Describes how long an application would take with more or fewer executors. Stateless. */
 final class Estimates {
 
     private Estimates() {}

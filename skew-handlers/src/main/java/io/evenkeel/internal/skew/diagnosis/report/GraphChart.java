@@ -47,7 +47,7 @@ final class GraphChart {
         chart.draw();
     }
 
-    /** A stage stands below all that it reads from; ids of stages grow along the way of the rows, but not always. */
+    /** A stage is placed below all that it reads from; ids of stages grow along the way of the rows, but not always. */
     private void findLayers() {
         for (int round = 0; round < layers.length; round++) {
             boolean changed = false;
@@ -151,7 +151,7 @@ final class GraphChart {
         for (int i = 0; i < layers.length; i++) {
             box(i);
         }
-        // Labels stand where their rows start, as several edges may end at one box.
+        // Labels are placed where their rows start, as several edges may end at one box.
         for (PlanGraph.Edge edge : graph.edges()) {
             Charts.label(
                     html,

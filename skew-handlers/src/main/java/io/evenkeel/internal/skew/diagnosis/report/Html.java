@@ -13,7 +13,7 @@ public final class Html {
         return this;
     }
 
-    /** Text from anywhere, made harmless in elements and quoted attributes. */
+    /** Appends untrusted text, escaped for elements and quoted attributes. */
     public Html text(String text) {
         String plain = PlainText.line(text);
         for (int i = 0; i < plain.length(); i++) {

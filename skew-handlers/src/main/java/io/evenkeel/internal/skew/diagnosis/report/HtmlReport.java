@@ -128,7 +128,7 @@ public final class HtmlReport {
         html.raw("</article>\n");
     }
 
-    /** What is said about a stage, with its charts. */
+    /** Writes the verdict on a stage, with its charts. */
     static void finding(Html html, StageVerdict stage) {
         new HtmlReport(html).finding(stage);
     }

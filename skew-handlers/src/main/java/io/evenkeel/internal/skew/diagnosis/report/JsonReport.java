@@ -297,7 +297,7 @@ public final class JsonReport {
         json.writeEndObject();
     }
 
-    /** A number with at most four digits behind the point; null where it says nothing. */
+    /** Writes a number with at most four decimals; null if it is undefined. */
     private void ratio(String name, double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             json.writeNullProperty(name);

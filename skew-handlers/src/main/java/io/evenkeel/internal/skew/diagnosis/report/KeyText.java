@@ -7,7 +7,7 @@ public final class KeyText {
 
     private KeyText() {}
 
-    /** A key that can't do harm to a terminal, cut to a length. */
+    /** Returns a key that is safe for a terminal, truncated to a length. */
     public static String line(String key, int most) {
         return PlainText.line(key, most);
     }

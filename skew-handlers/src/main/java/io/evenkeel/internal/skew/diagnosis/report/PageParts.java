@@ -35,7 +35,7 @@ public final class PageParts {
         GraphChart.draw(html, graph);
     }
 
-    /** What is said about a stage, with its charts. */
+    /** Writes the verdict on a stage, with its charts. */
     public static void finding(Html html, StageVerdict stage) {
         HtmlReport.finding(html, stage);
     }

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one call of the command found.
+ * The results of one call of the command.
  *
  * @param applications in the order in which they were read
- * @param refused files that are no event log
+ * @param refused files that are not event logs
  * @param overview whether many applications were looked for, so that a ranked list is wanted
  */
 public record Report(List<ApplicationVerdict> applications, List<Refusal> refused, boolean overview) {

@@ -79,7 +79,7 @@ public final class TextReport {
             out.println(ink.severity(application.severity(), lines.get(i + 1)) + "  " + verdictOf(application));
             String which = PlainText.line(whichOne(application));
             int room = width - DEEPER.length();
-            // The end of a path tells more than its beginning.
+            // The end of a path is more informative than its beginning.
             out.println(DEEPER
                     + ink.faint(which.length() <= room ? which : "…" + which.substring(which.length() - room + 1)));
         }
@@ -88,7 +88,7 @@ public final class TextReport {
         }
     }
 
-    /** What tells runs of the same name apart. */
+    /** Returns the details that distinguish runs of the same name. */
     private static String whichOne(ApplicationVerdict application) {
         return Stream.of(application.id(), application.began(), application.source())
                 .filter(part -> !part.isEmpty())

@@ -1,4 +1,4 @@
-/** Writes verdicts for terminals, tools and browsers. Every text from a log is made harmless first. */
+/** Writes verdicts for terminals, tools and browsers. Every string from a log is sanitized first. */
 @NullMarked
 package io.evenkeel.internal.skew.diagnosis.report;
 
