@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import org.eclipse.aether.transfer.AbstractTransferListener;
 import org.eclipse.aether.transfer.TransferEvent;
 
-/** Tells of each jar that is fetched, and where from. Thread-safe if what it tells is: several are fetched at a time. */
+/** Reports each fetched jar and its source. Thread-safe if its consumer is: several jars are fetched at a time. */
 final class FetchedFiles extends AbstractTransferListener {
 
     private final Consumer<String> progress;

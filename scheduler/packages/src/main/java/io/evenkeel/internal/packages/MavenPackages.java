@@ -81,7 +81,7 @@ public final class MavenPackages implements PackageFinder {
     }
 
     private static Artifact artifact(String coordinates) {
-        // Spark takes a slash behind the group, too.
+        // Spark accepts a slash after the group, too.
         if (!coordinates.matches("[^:/\\s]+[:/][^:\\s]+:[^:\\s]+")) {
             throw new IllegalArgumentException(
                     "a package must have the form group:artifact:version, not '" + coordinates + "'");
@@ -97,7 +97,7 @@ public final class MavenPackages implements PackageFinder {
         return new Exclusion(parts[0], parts[1], ANY, ANY);
     }
 
-    /** Maven Central, and the addresses behind it. */
+    /** Returns Maven Central, followed by the given repositories. */
     private static List<RemoteRepository> remote(List<String> addresses) {
         List<RemoteRepository> repositories = new ArrayList<>(List.of(ContextOverrides.CENTRAL));
         for (String address : addresses) {

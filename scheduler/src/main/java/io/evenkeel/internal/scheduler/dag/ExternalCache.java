@@ -7,24 +7,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The persisted datasets that another engine keeps, so that stages read them as they read any source. What makes their rows
- * is no part of these stages.
+ * The persisted datasets that another engine caches, which stages read like any source. Their lineage is not part of
+ * these stages.
  */
 @FunctionalInterface
 public interface ExternalCache {
 
-    /** Executors keep all datasets themselves. */
+    /** Executors cache all datasets themselves. */
     ExternalCache NOTHING = node -> Optional.empty();
 
-    /** Reads the rows that are kept for a node; empty if its own executors keep them, or nobody does. */
+    /**
+     * Returns the source of a node's externally cached rows; empty if this engine's executors cache them, or they are
+     * not cached.
+     */
     Optional<RowSource<?>> source(CacheNode node);
 
-    /** Whether a node's rows are kept there. */
+    /** Returns whether a node's rows are cached externally. */
     default boolean has(PlanNode node) {
         return node instanceof CacheNode cache && source(cache).isPresent();
     }
 
-    /** The nodes that the rows of a node are made of, as long as they are not kept. */
+    /** Returns a node's inputs; none if it is cached externally. */
     default List<PlanNode> inputs(PlanNode node) {
         return has(node) ? List.of() : node.inputs();
     }

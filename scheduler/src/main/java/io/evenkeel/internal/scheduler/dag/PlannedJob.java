@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A job cut into stages.
+ * A job divided into stages.
  *
  * @param graph the stages, for the scheduler
  * @param stages the same with their programs, inputs first, the result stage last
@@ -20,7 +20,7 @@ public record PlannedJob(StageGraph graph, List<PlannedStage> stages) {
         stages = List.copyOf(stages);
     }
 
-    /** The stages for people, in the same order; without those that may have nothing to do. */
+    /** Returns descriptions of the stages, in the same order, without those that may have nothing to do. */
     public List<StageDescription> describe() {
         return stages.stream()
                 .filter(stage -> !stage.isAhead())

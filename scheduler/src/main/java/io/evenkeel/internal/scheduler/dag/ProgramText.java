@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A stage's program in one line, in the order in which rows go through it. A step is taken apart into texts and the places of
- * the steps that stand between them. Stateless.
+ * A stage's program in one line, in the order in which rows go through it. A step is decomposed into strings and the
+ * indexes of the steps between them. Stateless.
  */
 final class ProgramText implements Step.Visitor<List<Object>, RuntimeException> {
 

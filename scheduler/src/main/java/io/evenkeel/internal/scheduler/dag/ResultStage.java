@@ -6,12 +6,12 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import java.util.List;
 
-/** The last stage of a job, whose tasks give the job's results; it belongs to one job only. Immutable. */
+/** The last stage of a job, whose tasks produce the job's results; it belongs to one job only. Immutable. */
 public record ResultStage(
         StageId id, int tasks, List<ShuffleId> inputs, List<ReadSite> reads, Determinism determinism, String name)
         implements StageSpec {
 
-    /** Refuses a negative count. */
+    /** Rejects a negative count. */
     public ResultStage {
         if (tasks < 0) {
             throw new IllegalArgumentException(id + ": " + tasks + " tasks");

@@ -25,7 +25,7 @@ public record ShuffleMapStage(
         int reducers)
         implements StageSpec {
 
-    /** Refuses negative counts and a stage that reads what it writes. */
+    /** Rejects negative counts and a stage that reads what it writes. */
     public ShuffleMapStage {
         if (tasks < 0 || reducers < 0) {
             throw new IllegalArgumentException(id + ": " + tasks + " tasks, " + reducers + " reducers");

@@ -17,11 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A job cut into stages: the result stage, and the producer of every shuffle that it needs, also indirectly. Immutable.
+ * A job divided into stages: the result stage, and the producer of every shuffle that it needs, also indirectly.
+ * Immutable.
  *
  * @param job the job
  * @param result its last stage
- * @param producers who writes which shuffle, sorted by shuffle
+ * @param producers the stage that writes each shuffle, sorted by shuffle
  * @param partitions the partitions of the result stage that are wanted, in the order in which to start them
  */
 public record StageGraph(
@@ -30,7 +31,9 @@ public record StageGraph(
         SortedMap<ShuffleId, ShuffleMapStage> producers,
         List<PartitionIndex> partitions) {
 
-    /** Refuses a graph with a missing producer, with a cycle, or with partitions that the result stage does not have. */
+    /**
+     * Rejects a graph with a missing producer, with a cycle, or with partitions that the result stage does not have.
+     */
     public StageGraph {
         producers = Collections.unmodifiableSortedMap(new TreeMap<>(producers));
         partitions = List.copyOf(new LinkedHashSet<>(partitions));

@@ -38,8 +38,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Cuts plans into stages: a stage ends at each exchange, and everything narrow between two exchanges is one stage. The
- * stage that writes a shuffle is planned once in a session, so that jobs that share a shuffle share its stage.
+ * Divides plans into stages: a stage ends at each exchange, and everything narrow between two exchanges is one stage.
+ * The stage that writes a shuffle is planned once in a session, so that jobs that share a shuffle share its stage.
  *
  * <p>Confined to one thread at a time.
  */
@@ -52,11 +52,11 @@ public final class StagePlanner {
     private int nextStage;
 
     /**
-     * Makes a planner that has planned nothing yet.
+     * Creates a planner that has planned nothing yet.
      *
      * @param codecs writes the bounds of sorts
      * @param usesAuxiliaryStages whether operators get stages that can process their hot partitions first
-     * @param kept the datasets whose rows are read where another engine keeps them
+     * @param kept the datasets that another engine caches
      */
     public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages, ExternalCache kept) {
         this.codecs = codecs;
@@ -64,17 +64,17 @@ public final class StagePlanner {
         this.kept = kept;
     }
 
-    /** Makes a planner for executors that keep all datasets themselves. */
+    /** Creates a planner for executors that cache all datasets themselves. */
     public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages) {
         this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING);
     }
 
-    /** Makes a planner that has planned nothing yet, and that plans no stages for hot reducers. */
+    /** Creates a planner that has planned nothing yet, and that plans no stages for hot reducers. */
     public StagePlanner(CodecRegistry codecs) {
         this(codecs, false);
     }
 
-    /** Cuts a job: the plan's stages, and a result stage that runs the action. */
+    /** Plans a job: the plan's stages, and a result stage that runs the action. */
     public PlannedJob plan(
             JobId job,
             PlanNode root,
@@ -135,12 +135,12 @@ public final class StagePlanner {
         return stages.map(stage -> (ShuffleMapStage) stage.spec()).toList();
     }
 
-    /** Forgets stages that no more fit what they would read, so that the next job plans them anew. */
+    /** Forgets stages that no longer fit their inputs, so that the next job plans them again. */
     public void forgetIf(Predicate<PlannedStage> isStale) {
         byShuffle.values().removeIf(isStale);
     }
 
-    /** The stages that write the exchanges of a plan, each behind those that it needs. */
+    /** Returns the stages that write the exchanges of a plan, each after those that it needs. */
     private Map<ShuffleId, PlannedStage> producers(PlanNode root) {
         List<PlanNode> order = PlanOrder.of(root, kept::inputs);
         Map<ShuffleId, NullKeys> nullKeys = new HashMap<>();
@@ -217,8 +217,8 @@ public final class StagePlanner {
     }
 
     /**
-     * What becomes of rows without a key on one side of a join. They are dealt out only where a second computation deals
-     * them out in the same way.
+     * Returns the handling of null keys on one side of a join. They are distributed round-robin only if a recomputation
+     * distributes them in the same way.
      */
     private static NullKeys nullKeys(ReduceOperator operator, int side, ExchangeNode exchange) {
         if (operator instanceof ReduceOperator.KeyHashes hashes) {

@@ -15,15 +15,15 @@ public sealed interface StageSpec permits ShuffleMapStage, ResultStage {
     /** How many tasks as planned, one per partition; reads that are adapted change the number. */
     int tasks();
 
-    /** The shuffles whose rows every task may read, without doubles. */
+    /** Returns the distinct shuffles whose rows every task may read. */
     List<ShuffleId> inputs();
 
     /** Where its tasks read these shuffles, as far as they read each as a whole or in parts; those that are not nested are in the order of partitions. */
     List<ReadSite> reads();
 
-    /** Whether another run gives the same rows, as a function of the rows of the inputs. */
+    /** Returns whether another run yields the same rows, as a function of the rows of the inputs. */
     Determinism determinism();
 
-    /** What people call it, such as the operator that ends it. */
+    /** Returns its display name, such as the operator that ends it. */
     String name();
 }

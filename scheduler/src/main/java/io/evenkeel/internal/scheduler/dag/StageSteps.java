@@ -35,9 +35,9 @@ final class StageSteps extends PlanFold<Integer> {
     }
 
     /**
-     * Those from the exchanges that are read up to a node.
+     * Returns the steps from the exchanges that are read up to a node.
      *
-     * @param kept the datasets whose rows are read where another engine keeps them
+     * @param kept the datasets that another engine caches
      */
     static StageSteps upTo(PlanNode last, ExternalCache kept) {
         StageSteps made = new StageSteps(kept);
@@ -53,7 +53,7 @@ final class StageSteps extends PlanFold<Integer> {
         return node instanceof UnionNode union ? parts(union) : node.inputs();
     }
 
-    /** What a union is made of at last, where its inputs are unions too. */
+    /** Returns a union's inputs, with nested unions flattened. */
     private static List<PlanNode> parts(UnionNode union) {
         List<PlanNode> parts = new ArrayList<>();
         Deque<PlanNode> open = new ArrayDeque<>();

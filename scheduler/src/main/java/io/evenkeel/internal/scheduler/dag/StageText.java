@@ -13,10 +13,10 @@ public final class StageText {
     private StageText() {}
 
     /**
-     * Writes them down.
+     * Returns the stages as text.
      *
-     * @param writer says for an exchange which writer it gets, and why
-     * @param reading says how shuffles that were read are read, if not as planned, and why: a line each
+     * @param writer describes which writer an exchange gets, and why
+     * @param reading describes how shuffles were read, if not as planned, and why: a line each
      */
     public static String of(
             List<PlannedStage> stages,

@@ -1,4 +1,4 @@
-/** Jobs cut into stages at each shuffle boundary: values, and pure functions that make them from a plan. */
+/** Jobs divided into stages at each shuffle boundary: values, and pure functions that build them from a plan. */
 @NullMarked
 package io.evenkeel.internal.scheduler.dag;
 

@@ -34,11 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An executor in the driver's JVM: slots that run tasks on threads of their own, with memory and directories of its own.
- * It can be killed, and is then as gone as a process would be: its tasks report nothing more, its files can't be read.
+ * An executor in the driver's JVM: slots that run tasks on threads of their own, with memory and directories of its
+ * own. It can be killed, and is then as gone as a process would be: its tasks report nothing more, its files can't be
+ * read.
  *
- * <p>A task that is told to end and does not is interrupted, again and again, and given up in the end: its end is reported,
- * and another thread takes its slot. What it brings afterwards is reported too, for the driver to throw away.
+ * <p>A cancelled task that does not end is interrupted repeatedly and finally abandoned: its end is reported, and
+ * another thread takes its slot. Its later result is reported too, for the driver to discard.
  *
  * <p>Thread-safe: one lock for the running tasks.
  */
@@ -60,7 +61,7 @@ public final class InProcessExecutor implements ExecutorHandle {
     @GuardedBy("this")
     private final Map<TaskAttemptId, TaskRun> running = new HashMap<>();
 
-    /** Those that nobody waits for any more, and that still run. */
+    /** The abandoned attempts that still run. */
     @GuardedBy("this")
     private final Set<TaskAttemptId> givenUp = new HashSet<>();
 
@@ -72,8 +73,8 @@ public final class InProcessExecutor implements ExecutorHandle {
     /**
      * Starts it.
      *
-     * @param reports is told how each attempt ended, mostly on the thread that ran it
-     * @param cancelTimeout how long a task may go on after it was cancelled
+     * @param reports receives the end of each attempt, mostly on the thread that ran it
+     * @param cancelTimeout how long a task may continue after it was cancelled
      */
     public InProcessExecutor(
             ExecutorServices services,
@@ -190,7 +191,7 @@ public final class InProcessExecutor implements ExecutorHandle {
         resize();
     }
 
-    /** A thread for each slot, for each task that has one to itself, and for those that nobody waits for. */
+    /** Provides a thread for each slot, for each task that has one to itself, and for each abandoned task. */
     @GuardedBy("this")
     private void resize() {
         threads.resize(Math.max(slots, running.size()) + givenUp.size());

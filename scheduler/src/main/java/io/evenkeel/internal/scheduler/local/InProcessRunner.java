@@ -36,7 +36,7 @@ public final class InProcessRunner extends DriverRunner {
     private final ExecutorSize cluster;
     private final BlockFiles files;
 
-    /** The door for what tasks exchange and spill; blocks of persisted datasets are read as they are on disk now. */
+    /** The file access for shuffle and spill files; cached blocks are read as they are on disk now. */
     private final OpenFilePool taskFiles;
 
     private final Map<ExecutorId, InProcessExecutor> executors = new ConcurrentHashMap<>();
@@ -46,7 +46,7 @@ public final class InProcessRunner extends DriverRunner {
     /**
      * Starts the executors.
      *
-     * @param files the door to the executors' files
+     * @param files the access to the executors' files
      */
     public InProcessRunner(
             ExecutorSize cluster, Configuration configuration, EventBus events, ClassLoader loader, BlockFiles files) {
@@ -149,12 +149,12 @@ public final class InProcessRunner extends DriverRunner {
                 .idleSlots();
     }
 
-    /** What the encoded values of broadcasts take at the driver. */
+    /** Returns the size of the encoded broadcast values at the driver. */
     long broadcastBytes() {
         return broadcasts().storedBytes();
     }
 
-    /** What an executor keeps of persisted datasets. */
+    /** Returns an executor's cached blocks. */
     BlockStore blocksOf(ExecutorId executor) {
         return Objects.requireNonNull(executors.get(executor), executor::toString)
                 .blocks();
@@ -165,7 +165,7 @@ public final class InProcessRunner extends DriverRunner {
         return cluster.executors() * cluster.slots();
     }
 
-    /** Files are closed before they are deleted: to delete an open one gives nothing back. */
+    /** Files are closed before they are deleted: deleting an open one frees no space. */
     @Override
     protected void beforeExecutorsClose() {
         try {

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs {@code local}, {@code local[N]} and {@code local[*]}: one executor in this JVM, where a task is tried once unless master
- * or settings say otherwise. Stateless.
+ * Runs {@code local}, {@code local[N]} and {@code local[*]}: one executor in this JVM, where a task is tried once
+ * unless master or settings specify otherwise. Stateless.
  */
 public final class LocalRunnerFactory implements PlanRunnerFactory {
 
@@ -39,7 +39,10 @@ public final class LocalRunnerFactory implements PlanRunnerFactory {
                 EncryptedFiles.with(EncryptedFiles.newKey(configuration), new LocalBlockFiles()));
     }
 
-    /** In the same JVM on the same machine a function that failed fails again, and whoever waits wants to know. */
+    /**
+     * In the same JVM on the same machine a function that failed fails again, and the user should see the failure at
+     * once.
+     */
     private static Configuration withTries(Configuration configuration) {
         Matcher matcher = TRIES.matcher(configuration.values().getOrDefault(ApplicationSettings.MASTER.key(), ""));
         if (matcher.find()) {

@@ -46,7 +46,7 @@ final class TaskThreads {
         size = threads;
     }
 
-    /** Interrupts what runs, and starts nothing any more; gives what had not begun. */
+    /** Interrupts running tasks and starts no more; returns those that had not started. */
     List<Runnable> stop() {
         return pool.shutdownNow();
     }

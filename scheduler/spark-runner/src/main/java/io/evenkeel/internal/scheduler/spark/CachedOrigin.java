@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the driver must know about the computation of a cached partition. Spark keeps the block even if the task that stored it then
- * fails or is killed, which drops that task's reports. So a block starts with a header of its origins, and every task that reads
- * it reports them again. Immutable by convention.
+ * The facts that the driver needs about the computation of a cached partition. Spark keeps the block even if the task
+ * that stored it then fails or is killed, which drops that task's reports. So a block starts with a header of its
+ * origins, and every task that reads it reports them again. Immutable by convention.
  *
  * @param inputVersion the {@link InputVersion} that the attempt has read
  * @param cachedVersions what it has read through other cached datasets

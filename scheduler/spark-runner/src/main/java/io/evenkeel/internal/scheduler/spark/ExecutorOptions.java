@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 import org.apache.spark.SparkConf;
 
 /**
- * What {@code bin/evenkeel} tells its own JVM, for the executors of an application that the engine starts; the script has the
- * reasons. They stand before the options of the cluster and of the user, which therefore win. Stateless.
+ * The options that {@code bin/evenkeel} passes to its own JVM, for the executors of an application that the engine
+ * starts; the script has the reasons. They precede the options of the cluster and of the user, which therefore win.
+ * Stateless.
  */
 final class ExecutorOptions {
 
@@ -18,7 +19,7 @@ final class ExecutorOptions {
             + " -XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=50000 -XX:Tier4BackEdgeThreshold=150000"
             + " -XX:+UseCondCardMark -XX:MetaspaceSize=128m";
 
-    /** Spark tells executors to pass over options that they don't know, as that for pages is outside Linux. */
+    /** Spark makes executors ignore unknown options, such as that for huge pages outside Linux. */
     private static final String HEAP = "-XX:+UseParallelGC -XX:+UseTransparentHugePages";
 
     /** A JVM that is given two does not start. */

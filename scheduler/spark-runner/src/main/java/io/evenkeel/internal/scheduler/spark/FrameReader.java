@@ -39,7 +39,7 @@ final class FrameReader implements ChunkReader {
     private record Fetch(FetchWindow window, Iterator<Frame> frames) {}
 
     /**
-     * What a reader uses of its task.
+     * The task resources that a reader uses.
      *
      * @param maxBytes how much memory it may take
      * @param stores creates a store that holds a given number of bytes in memory

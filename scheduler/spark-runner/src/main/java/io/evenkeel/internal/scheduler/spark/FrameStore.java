@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameStore implements Closeable {
 
-    /** Where a frame lies: in memory, or in the file. */
+    /** The location of a frame: in memory, or in the file. */
     @SuppressWarnings("ArrayRecordComponent") // handed over once
     private record Entry(byte @Nullable [] bytes, long offset, int length) {}
 

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link ShuffleVersions version} of a stage's inputs when an attempt of the stage began. Spark serialises a stage for each
- * of its attempts, which takes the version anew. Thread-safe: one lock.
+ * The {@link ShuffleVersions version} of a stage's inputs when an attempt of the stage began. Spark serialises a stage
+ * for each of its attempts, which takes the version again. Thread-safe: one lock.
  */
 final class InputVersion implements Serializable {
 

@@ -46,8 +46,8 @@ import org.apache.spark.shuffle.ShuffleHandle;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the tasks of a session reported, and what follows from it: sums, hot keys, and how later stages read. Thread-safe: one
- * thread of its own does it all.
+ * The reports of a session's tasks, and the state derived from them: sums, hot keys, and how later stages read.
+ * Thread-safe: one thread of its own does it all.
  */
 final class ReportedTasks implements AutoCloseable {
 
@@ -80,7 +80,9 @@ final class ReportedTasks implements AutoCloseable {
     private final ShuffleVersions versions = new ShuffleVersions();
     private final CheckpointCopies checkpoints = new CheckpointCopies();
 
-    /** @param slots says how many tasks run at a time */
+    /**
+     * @param slots returns how many tasks run at a time
+     */
     ReportedTasks(
             EventBus events,
             StageBytes stages,
@@ -116,7 +118,7 @@ final class ReportedTasks implements AutoCloseable {
         }
     }
 
-    /** From now on the job is told of what its tasks add to accumulators. */
+    /** Starts forwarding the accumulator updates of a job's tasks to it. */
     void begin(RunningJob job) {
         ask(() -> jobs.put(job.id(), job));
     }
@@ -337,7 +339,7 @@ final class ReportedTasks implements AutoCloseable {
         ask(() -> null);
     }
 
-    /** Nobody reads a shuffle any more. */
+    /** Releases a shuffle that is no longer read. */
     void release(ShuffleId shuffle) {
         post(() -> {
             counts.released(shuffle);

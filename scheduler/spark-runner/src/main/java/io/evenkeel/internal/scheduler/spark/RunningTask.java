@@ -8,11 +8,12 @@ import io.evenkeel.internal.record.Records;
 import org.apache.spark.TaskContext;
 
 /**
- * What a task of a stage has of Spark while it runs. Immutable; its parts belong to the task's thread.
+ * The Spark resources of a running task. Immutable; its parts belong to the task's thread.
  *
- * @param context Spark's task, which may run several of ours: one that needs a persisted partition also makes it if it is lost
+ * @param context Spark's task, which may run several of ours: one that needs a persisted partition also computes it if
+ *     it is lost
  * @param kept the persisted datasets that it reads
- * @param output takes the rows of the dataset that it makes for Spark to keep, if it makes one
+ * @param output receives the rows of the dataset that it computes for Spark to cache, if any
  * @param partition what it computes
  * @param lender where it borrows memory
  */

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.apache.spark.shuffle.ShuffleHandle;
 
 /**
- * What the tasks of a stage know about a shuffle that they read. Immutable by convention.
+ * The metadata of a shuffle for the tasks that read it. Immutable by convention.
  *
  * @param maps the number of map tasks
  * @param sizes uncompressed bytes per reducer, of all maps together

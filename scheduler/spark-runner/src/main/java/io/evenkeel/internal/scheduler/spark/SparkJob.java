@@ -138,7 +138,7 @@ final class SparkJob implements Runnable {
             requireOneVersion(); // a result task may commit to a database or a topic
             answer();
             requireOneVersion();
-        } catch (Throwable e) { // an Error too: somebody waits for the end
+        } catch (Throwable e) { // an Error too: the caller waits for the end
             EngineException failure = failure(e);
             error = Optional.of(failure.code());
             detail = detail(failure);

@@ -76,10 +76,10 @@ import org.apache.spark.rdd.RDD;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs plans on a Spark cluster. Spark schedules tasks, moves what they exchange, keeps persisted datasets and repeats what was
- * lost; stages, encodings, combining, sorting and levelling are the engine's, as on one machine.
+ * Runs plans on a Spark cluster. Spark schedules tasks, moves what they exchange, caches persisted datasets and
+ * recomputes lost data; stages, encodings, combining, sorting and skew mitigation are the engine's, as on one machine.
  *
- * <p>Thread-safe: jobs of several threads run side by side.
+ * <p>Thread-safe: jobs of several threads run concurrently.
  */
 public final class SparkRunner implements PlanRunner {
 
@@ -206,7 +206,7 @@ public final class SparkRunner implements PlanRunner {
             CallSite callSite,
             ResultHandler<R> results) {
         JobId id = new JobId(nextJob.getAndIncrement());
-        @SuppressWarnings("unchecked") // the plan's rows are T, as the dataset's type says
+        @SuppressWarnings("unchecked") // the plan's rows are T, as the dataset's type declares
         PartitionAction<Object, Object> untyped = (PartitionAction<Object, Object>) (PartitionAction<?, ?>) action;
         RunningJob job;
         SparkJob onSpark;
@@ -229,7 +229,7 @@ public final class SparkRunner implements PlanRunner {
             forgetUnpersisted();
             stages.remove(job.resultStage());
             release(() -> planner.forget(job.resultStage()));
-            Reference.reachabilityFence(plan); // its shuffles are released when nobody holds it any more
+            Reference.reachabilityFence(plan); // its shuffles are released when it becomes unreachable
             events.awaitTold();
         }
     }
@@ -255,7 +255,10 @@ public final class SparkRunner implements PlanRunner {
         return plannedCaches.containsKey(cached) || spark.kept().containsKey(cached);
     }
 
-    /** Returns the cached datasets that a job reads and Spark does not have yet, whoever planned them; inner ones first. */
+    /**
+     * Returns the cached datasets that a job reads and Spark does not have yet, whichever job planned them; inner ones
+     * first.
+     */
     private List<SparkJob.Kept> missingCaches(PlannedJob job) {
         Map<NodeId, SparkJob.Kept> missing = new HashMap<>();
         Deque<PlannedStage> open = new ArrayDeque<>(job.stages());
@@ -367,7 +370,10 @@ public final class SparkRunner implements PlanRunner {
         forgetUnpersisted();
     }
 
-    /** Jobs that run were planned to read datasets that they find by name: Spark computes anew what it keeps no more. */
+    /**
+     * Jobs that run were planned to read datasets that they find by name: Spark recomputes those that it no longer
+     * caches.
+     */
     private void forgetUnpersisted() {
         synchronized (planner) {
             plannedCaches.keySet().removeIf(spark.kept()::containsKey);
@@ -446,7 +452,7 @@ public final class SparkRunner implements PlanRunner {
         destroyed.put(id, destroyedAt);
         Broadcast<byte[]> value = broadcasts.remove(id);
         if (value != null) {
-            value.unpersist(false); // tasks that run may still fetch it; Spark forgets it when nobody has it
+            value.unpersist(false); // running tasks may still fetch it; Spark drops it when it is unreachable
         }
     }
 

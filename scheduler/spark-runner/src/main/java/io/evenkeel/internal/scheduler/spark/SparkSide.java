@@ -8,11 +8,11 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.rdd.RDD;
 
 /**
- * What the jobs of a session share at the driver. Thread-safe, as its parts are.
+ * The state that the jobs of a session share at the driver. Thread-safe, as its parts are.
  *
  * @param session a number that no other session has
  * @param reported what tasks reported
- * @param rdds makes what Spark computes
+ * @param rdds builds the RDDs that Spark computes
  * @param paths checks that executors see local paths
  * @param shuffles those that were handed to Spark; the first job that needs one adds it
  * @param kept the same for persisted datasets

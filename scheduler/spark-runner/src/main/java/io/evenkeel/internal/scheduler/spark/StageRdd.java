@@ -37,7 +37,7 @@ final class StageRdd<T> extends RDD<T> {
                 throws IOException;
     }
 
-    /** What the tasks of a stage read, apart from sources. */
+    /** The inputs of a stage's tasks, apart from sources. */
     record Inputs(List<? extends Dependency<?>> shuffles, List<RDD<byte[]>> cached) {}
 
     private final transient List<StagePartition> tasks;

@@ -17,7 +17,8 @@ import org.apache.spark.TaskContext;
 import scala.Tuple2;
 
 /**
- * What all tasks of a stage share, and the kinds of output that they return to Spark. Immutable by convention.
+ * The state that all tasks of a stage share, and the kinds of output that they return to Spark. Immutable by
+ * convention.
  *
  * @param programs the serialised programs; several if the stage is so large a union that each task gets only its part
  * @param shuffles the shuffles that tasks read

@@ -2,7 +2,7 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.storage.StorageLevel;
 
-/** Spark's names for where rows are kept. Stateless. */
+/** Converts storage levels to Spark's. Stateless. */
 final class StorageLevels {
 
     private StorageLevels() {}

@@ -28,7 +28,7 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task that succeeded has to tell the driver, beside what it made. Immutable by convention.
+ * A successful task's report to the driver, besides its output. Immutable by convention.
  *
  * @param inputVersion the {@link InputVersion} that it has read
  * @param status of what it wrote for a shuffle; null if it answered

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.spark.shuffle.ShuffleHandle;
 
-/** What the driver knows about one shuffle beyond its statistics. Confined to the thread of {@link ReportedTasks}. */
+/** The driver's state of one shuffle beyond its statistics. Confined to the thread of {@link ReportedTasks}. */
 final class WrittenShuffle {
 
     private final ShuffleMapStage writer;
