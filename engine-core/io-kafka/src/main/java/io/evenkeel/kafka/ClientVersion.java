@@ -30,7 +30,7 @@ final class ClientVersion {
         }
     }
 
-    /** Empty if the jar does not record it. The class that reads it in Kafka has moved between versions. */
+    /** Returns empty if the jar does not record it. The class that reads it in Kafka has moved between versions. */
     static String current() {
         Properties properties = new Properties();
         try (InputStream in = Admin.class.getResourceAsStream("/kafka/kafka-version.properties")) {

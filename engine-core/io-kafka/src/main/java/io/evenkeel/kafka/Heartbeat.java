@@ -91,7 +91,7 @@ final class Heartbeat implements AutoCloseable {
         return describe(admin, idOf(transactionalId)).map(TransactionDescription::producerEpoch);
     }
 
-    /** Empty if the id is unknown, this user may not see it, or the brokers are older than 3.0. */
+    /** Returns empty if the id is unknown, this user may not see it, or the brokers are older than 3.0. */
     static Optional<TransactionDescription> describe(Admin admin, String id) {
         return KafkaFailures.ifAvailable(
                 "describing the transaction " + id,

@@ -11,7 +11,7 @@ import org.apache.kafka.common.Uuid;
  */
 record TopicPart(String topic, String id, int partition) implements Serializable, Comparable<TopicPart> {
 
-    /** What brokers before 2.8 report for every topic. */
+    /** The id that brokers before 2.8 report for every topic. */
     private static final String NO_ID = Uuid.ZERO_UUID.toString();
 
     boolean hasId() {

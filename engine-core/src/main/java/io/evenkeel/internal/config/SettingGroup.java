@@ -11,6 +11,6 @@ public interface SettingGroup {
     /** Title of the group on the reference page, such as {@code Shuffle}. */
     String name();
 
-    /** Its settings, in the order of the reference page. */
+    /** Returns its settings, in the order of the reference page. */
     List<Setting<?>> settings();
 }

@@ -67,7 +67,9 @@ final class CommentDetector {
                         + "; if one of them is the header, give the number of lines above it");
     }
 
-    /** The first of the leading lines that has the field {@code #} followed by a name, counted from 1; else -1. */
+    /**
+     * Returns the first of the leading lines that has the field {@code #} followed by a name, counted from 1; else -1.
+     */
     private static int lineOfNumberSign(List<CsvHead.Row> rows, int lines) {
         return rows.stream()
                 .filter(row -> row.line() <= lines && row.fields().get(0).equals("#"))

@@ -30,7 +30,7 @@ final class SeparatorDetector {
         }
     }
 
-    /** Whether a string contains a character that could be detected as the separator. */
+    /** Returns whether a string contains a character that could be detected as the separator. */
     static boolean hasCandidate(String text) {
         for (char separator : KNOWN) {
             if (text.indexOf(separator) >= 0) {

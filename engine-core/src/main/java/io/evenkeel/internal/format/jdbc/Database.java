@@ -171,7 +171,10 @@ enum Database {
         return traits.contains(trait);
     }
 
-    /** Whether the driver exchanges the documents of a column as UTF-8 bytes, and would store a string as a JSON string. */
+    /**
+     * Returns whether the driver exchanges the documents of a column as UTF-8 bytes, and would store a string as a JSON
+     * string.
+     */
     boolean isBinaryJson(SqlColumn column) {
         return this == H2 && column.title().equals("JSON");
     }

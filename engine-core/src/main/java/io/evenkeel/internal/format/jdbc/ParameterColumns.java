@@ -51,7 +51,7 @@ record ParameterColumns(
     /** The position in its row of each value, by the index of its first token, and the number of values in the last row. */
     private record Values(Map<Integer, Integer> positions, int width) {}
 
-    /** Empty for a statement of another form. */
+    /** Returns empty for a statement of another form. */
     static Optional<ParameterColumns> of(String sql) {
         List<String> tokens = TOKEN.matcher(sql)
                 .results()

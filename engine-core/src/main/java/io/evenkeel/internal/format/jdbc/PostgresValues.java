@@ -45,8 +45,8 @@ final class PostgresValues {
     }
 
     /**
-     * Whether a value must be sent as a literal. The driver sends strings as varchar[], which enums and UUIDs reject, and the
-     * server's cast to numeric keeps only 15 digits of a double.
+     * Returns whether a value must be sent as a literal. The driver sends strings as varchar[], which enums and UUIDs
+     * reject, and the server's cast to numeric keeps only 15 digits of a double.
      */
     static boolean needsLiteral(Object[] array, SqlColumn column) {
         Class<?> element = array.getClass().getComponentType();

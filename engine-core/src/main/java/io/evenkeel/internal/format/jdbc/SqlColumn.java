@@ -84,7 +84,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         return new SqlColumn(name, type, known, ColumnKind.of(type, known, database), secondDigits, isNullable);
     }
 
-    /** The same column under another name. */
+    /** Returns the same column under another name. */
     SqlColumn withName(String label) {
         return new SqlColumn(label, type, title, kind, secondDigits, isNullable);
     }
@@ -105,7 +105,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         return new SqlColumn(name, Types.OTHER, element, elementKind, NANOSECONDS, true);
     }
 
-    /** A column of which only the name is known. */
+    /** Returns a column of which only the name is known. */
     static SqlColumn unknown(String name) {
         return new SqlColumn(name, Types.NULL, "of unknown type", ColumnKind.OTHER, NANOSECONDS, true);
     }

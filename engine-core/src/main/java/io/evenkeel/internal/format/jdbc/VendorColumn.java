@@ -57,7 +57,7 @@ final class VendorColumn {
         this.place = place;
     }
 
-    /** Empty for a column that needs no special treatment. */
+    /** Returns empty for a column that needs no special treatment. */
     static Optional<VendorColumn> of(SqlColumn column, int place, Database database) {
         return typeOf(column, database).map(type -> new VendorColumn(type, place, database));
     }

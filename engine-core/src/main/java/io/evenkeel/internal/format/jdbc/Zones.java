@@ -29,7 +29,7 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
         return TimeSettings.zone(configuration).map(Zones::of).orElseGet(Zones::unlessSaid);
     }
 
-    /** One zone for both. */
+    /** Returns one zone for both. */
     public static Zones of(ZoneId zone) {
         return new Zones(zone, zone);
     }

@@ -54,7 +54,7 @@ public final class ConditionRewrites {
         return forRecords(condition, record, times, RecordColumns.of(record)::componentOf);
     }
 
-    /** The same, given the index of the component that each column is read into. */
+    /** Returns the typed predicate, given the index of the component that each column is read into. */
     public static ConditionNode forRecords(
             ConditionNode condition, RowClass record, TimeFormats times, Function<String, OptionalInt> components) {
         return typed(condition, times, column -> {
@@ -78,7 +78,7 @@ public final class ConditionRewrites {
         return typed(condition, TimeFormats.NONE, types);
     }
 
-    /** The same, given the options with which string constants are parsed. */
+    /** Returns the typed predicate, given the options with which string constants are parsed. */
     public static ConditionNode typed(ConditionNode condition, TimeFormats times, Function<String, Class<?>> types) {
         TimeFormats zoned = times.zone() == null ? times.withZone(ZoneOffset.UTC) : times;
         return mapLeaves(condition, leaf -> {

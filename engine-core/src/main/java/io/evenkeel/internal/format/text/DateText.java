@@ -185,7 +185,7 @@ final class DateText {
                 : Optional.empty();
     }
 
-    /** Empty if it is out of range, as the end of the time range {@code 10:00-19:00} is. */
+    /** Returns empty if it is out of range, as the end of the time range {@code 10:00-19:00} is. */
     private static Optional<ZoneOffset> offset(String text) {
         try {
             return Optional.of(Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text));

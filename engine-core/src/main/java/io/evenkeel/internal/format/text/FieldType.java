@@ -150,8 +150,8 @@ public record FieldType(String title, boolean primitive, Function<String, Object
     }
 
     /**
-     * A floating-point number in Java's notation. Accepts the words of C, Python and R for infinity and NaN, and rejects the suffixes
-     * and hexadecimal digits of Java's literals.
+     * Returns a floating-point number in Java's notation. Accepts the words of C, Python and R for infinity and NaN,
+     * and rejects the suffixes and hexadecimal digits of Java's literals.
      */
     private static String decimal(String text) {
         char last = text.charAt(text.length() - 1);

@@ -54,7 +54,10 @@ public final class LinesOfSplit implements Closeable {
         this(split, options, bufferBytes, context, false);
     }
 
-    /** The same with a line for each top-level JSON object. The caller calls {@link #rescan} for a line that fails to parse. */
+    /**
+     * Returns a reader with a line for each top-level JSON object. The caller calls {@link #rescan} for a line that
+     * fails to parse.
+     */
     public static LinesOfSplit ofJson(TextSplit split, TextOptions options, int bufferBytes, TaskContext context) {
         return new LinesOfSplit(split, options, bufferBytes, context, true);
     }

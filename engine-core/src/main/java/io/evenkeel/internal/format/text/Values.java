@@ -200,7 +200,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
                             || reading.read(ZonedDateTime.class, text).isPresent());
         }
 
-        /** An error of the predicate. As a bad row it could be skipped, together with all other rows. */
+        /** Returns an error of the predicate. As a bad row it could be skipped, together with all other rows. */
         private EngineException wrongType(Object here, Object constant) {
             return new EngineException(
                     ErrorCode.MALFORMED_INPUT,

@@ -55,7 +55,7 @@ public record StageGraph(
         requireComplete(job, result, producers);
     }
 
-    /** The graph of a job that wants every partition. */
+    /** Returns the graph of a job that wants every partition. */
     public static StageGraph whole(JobId job, ResultStage result, Map<ShuffleId, ShuffleMapStage> producers) {
         List<PartitionIndex> all =
                 IntStream.range(0, result.tasks()).mapToObj(PartitionIndex::new).toList();

@@ -17,7 +17,7 @@ final class StageOperators {
 
     private StageOperators() {}
 
-    /** The nodes from this one up to the shuffles that are read. */
+    /** Returns the nodes from this one up to the shuffles that are read. */
     static List<OperatorDescription> of(PlanNode last, ExternalCache kept) {
         List<OperatorDescription> found = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>();

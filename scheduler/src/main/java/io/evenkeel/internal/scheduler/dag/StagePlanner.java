@@ -181,7 +181,7 @@ public final class StagePlanner {
         return List.copyOf(inputs);
     }
 
-    /** The stage that writes an exchange. */
+    /** Returns the stage that writes an exchange. */
     private PlannedStage producer(ExchangeNode exchange, NullKeys nullKeys) {
         PlannedStage known = byShuffle.get(exchange.shuffle());
         if (known == null) {
@@ -236,7 +236,7 @@ public final class StagePlanner {
         return NullKeys.TOGETHER;
     }
 
-    /** The exchange as writers see it. */
+    /** Returns the exchange as writers see it. */
     public static ShuffleSpec spec(ExchangeNode exchange) {
         return new ShuffleSpec(exchange.shuffle(), exchange.partitions());
     }

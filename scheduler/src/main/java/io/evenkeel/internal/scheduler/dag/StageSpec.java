@@ -12,13 +12,16 @@ public sealed interface StageSpec permits ShuffleMapStage, ResultStage {
     /** Names the stage in its session; no other stage has this id. */
     StageId id();
 
-    /** How many tasks as planned, one per partition; reads that are adapted change the number. */
+    /** Returns the planned number of tasks, one per partition; adaptive reads change the number. */
     int tasks();
 
     /** Returns the distinct shuffles whose rows every task may read. */
     List<ShuffleId> inputs();
 
-    /** Where its tasks read these shuffles, as far as they read each as a whole or in parts; those that are not nested are in the order of partitions. */
+    /**
+     * Returns where its tasks read these shuffles, as far as they read each as a whole or in parts; those that are not
+     * nested are in the order of partitions.
+     */
     List<ReadSite> reads();
 
     /** Returns whether another run yields the same rows, as a function of the rows of the inputs. */

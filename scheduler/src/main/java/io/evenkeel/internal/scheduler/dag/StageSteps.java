@@ -75,7 +75,7 @@ final class StageSteps extends PlanFold<Integer> {
         return steps;
     }
 
-    /** The shuffles that are read, each once. */
+    /** Returns the shuffles that are read, each once. */
     List<ShuffleId> shufflesRead() {
         return List.copyOf(read);
     }

@@ -136,7 +136,7 @@ public final class InProcessRunner extends DriverRunner {
         }
     }
 
-    /** An executor's copies of broadcast values. */
+    /** Returns an executor's copies of broadcast values. */
     ExecutorBroadcasts broadcastsOf(ExecutorId executor) {
         return Objects.requireNonNull(executors.get(executor), executor::toString)
                 .broadcasts();

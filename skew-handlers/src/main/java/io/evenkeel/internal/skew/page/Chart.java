@@ -30,7 +30,7 @@ record Chart(String label, String across, boolean isBars, double[] x, List<Curve
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Curve(String name, double[] values) {}
 
-    /** How many tasks ran at a time, and how many rows they read in a second. */
+    /** Returns a chart of how many tasks ran at a time, and how many rows they read in a second. */
     static Chart activity(ApplicationLog application) {
         long start = application.started();
         long millis = Math.max(1_000, application.lastSeen() - start);
@@ -60,7 +60,7 @@ record Chart(String label, String across, boolean isBars, double[] x, List<Curve
                 List.of(new Curve("Active tasks", running), new Curve("Records/s", rows)));
     }
 
-    /** How long each task of a stage took and how many rows it read, the longest last. */
+    /** Returns a chart of how long each task of a stage took and how many rows it read, the longest last. */
     static Chart distribution(StageLog stage) {
         TaskTable tasks = stage.tasks();
         Integer[] order = IntStream.range(0, tasks.rows()).boxed().toArray(Integer[]::new);

@@ -15,7 +15,7 @@ final class ExecutorSums {
     private final Map<Measure, Long> sums = new EnumMap<>(Measure.class);
     private long millis;
 
-    /** Of each executor, in the order of {@link ApplicationLog#executors()}. */
+    /** Returns the totals of each executor, in the order of {@link ApplicationLog#executors()}. */
     static ExecutorSums[] of(ApplicationLog log) {
         ExecutorSums[] all = new ExecutorSums[log.executors().size()];
         for (int i = 0; i < all.length; i++) {
@@ -54,7 +54,7 @@ final class ExecutorSums {
         return sums.getOrDefault(measure, 0L);
     }
 
-    /** The time of all of them. */
+    /** Returns the time of all of them. */
     long millis() {
         return millis;
     }

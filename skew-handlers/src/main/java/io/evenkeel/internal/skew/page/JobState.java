@@ -29,7 +29,7 @@ record JobState(
         int skipped,
         Map<StageState, Integer> stages) {
 
-    /** The attempts of each stage of an application. */
+    /** Returns the attempts of each stage of an application. */
     static Map<Integer, List<StageLog>> attempts(ApplicationLog application) {
         Map<Integer, List<StageLog>> attempts = new HashMap<>();
         for (StageLog stage : application.stages()) {
@@ -73,7 +73,7 @@ record JobState(
                 job, nameOf(application, job, attempts), tasks, active, succeeded, failed, killed, skipped, states);
     }
 
-    /** Whether a stage attempt ran while the job did: its output may have been there before. */
+    /** Returns whether a stage attempt ran while the job did: its output may have been there before. */
     static boolean ranFor(StageLog stage, JobLog job) {
         return stage.submitted() > 0
                 && (stage.completed() == 0 || stage.completed() >= job.submitted())

@@ -54,7 +54,7 @@ record Request(List<String> path, Map<String, List<String>> query) {
         return new Request(path.subList(parts, path.size()), query);
     }
 
-    /** A part of the path; empty if it has fewer. */
+    /** Returns a part of the path; empty if it has fewer. */
     String part(int place) {
         return place < path.size() ? path.get(place) : "";
     }

@@ -166,7 +166,7 @@ final class RestTasks {
         json.writeEndObject();
     }
 
-    /** How a measure is spread over the tasks that succeeded. */
+    /** Returns how a measure is spread over the tasks that succeeded. */
     static Answer summary(StageLog stage, Request request) {
         List<Double> quantiles = new ArrayList<>();
         for (String text : request.value("quantiles").orElse(QUANTILES).split(",", -1)) {

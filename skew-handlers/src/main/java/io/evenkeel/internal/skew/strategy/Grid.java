@@ -20,7 +20,7 @@ record Grid(int lines, int columns, List<Integer> reducers) implements Serializa
         this(lines, columns, List.of());
     }
 
-    /** Whether the key goes where it hashes. */
+    /** Returns whether the key goes where it hashes. */
     boolean isWhole() {
         return cells() == 1 && reducers.isEmpty();
     }

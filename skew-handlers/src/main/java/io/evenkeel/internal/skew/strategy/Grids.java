@@ -43,7 +43,7 @@ final class Grids implements Serializable {
         return !others.isWhole();
     }
 
-    /** How many keys are named. */
+    /** Returns how many keys are named. */
     int size() {
         return hashes.length;
     }

@@ -26,7 +26,7 @@ final class Legality {
 
     private Legality() {}
 
-    /** Whether rows of this side may be copied. */
+    /** Returns whether rows of this side may be copied. */
     static boolean mayCopy(JoinType type, Side copied) {
         return switch (copied) {
             case RIGHT -> !type.keepsRight();

@@ -31,7 +31,7 @@ final class Places {
         this.reducers = reducers;
     }
 
-    /** The number of the part that is a cell of a key's grid. */
+    /** Returns the number of the part that is a cell of a key's grid. */
     int part(@Nullable Object key, long hash, Grid grid, int cell) {
         if (grid.reducers().isEmpty()) {
             return cell;
@@ -46,7 +46,10 @@ final class Places {
                 : parts(key, grid.reducers(), 0, 1)[cell];
     }
 
-    /** The number of the part of null keys that goes to a reducer; no other side has it, so that these match nothing. */
+    /**
+     * Returns the number of the part of null keys that goes to a reducer; no other side has it, so that these match
+     * nothing.
+     */
     int partOfNulls(int reducer, Side side) {
         if (ofNulls.length == 0) {
             ofNulls = parts(null, IntStream.range(0, reducers).boxed().toList(), side == Side.LEFT ? 0 : 1, 2);

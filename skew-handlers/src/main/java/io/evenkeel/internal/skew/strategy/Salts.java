@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Salts {
 
-    /** A salt from 0 to {@code salts - 1} for the next row. */
+    /** Returns a salt from 0 to {@code salts - 1} for the next row. */
     abstract int next(long keyHash, @Nullable Object value, int salts);
 
     /**

@@ -79,7 +79,7 @@ final class SplitKeyJoin {
         return counts;
     }
 
-    /** Whether one of so many reducers would have much more to do than others. */
+    /** Returns whether one of so many reducers would have much more to do than others. */
     boolean isSkewed(int reducers) {
         double share = share(reducers);
         double[] loads = new double[reducers];

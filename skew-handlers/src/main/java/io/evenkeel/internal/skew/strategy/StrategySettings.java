@@ -66,7 +66,9 @@ public record StrategySettings(
     /** The driver holds a side several times over: as results, as a hash table, and serialized. */
     private static final int HEAP_PER_BROADCAST_BYTE = 16;
 
-    /** The size limit of a broadcast that the program did not ask for: the threshold, or less on a small heap. */
+    /**
+     * Returns the size limit of a broadcast that the program did not ask for: the threshold, or less on a small heap.
+     */
     ByteSize automaticThreshold() {
         return new ByteSize(
                 Math.min(broadcastThreshold.bytes(), Runtime.getRuntime().maxMemory() / HEAP_PER_BROADCAST_BYTE));

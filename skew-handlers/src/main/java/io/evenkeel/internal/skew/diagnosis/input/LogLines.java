@@ -68,7 +68,7 @@ public final class LogLines implements AutoCloseable {
         return end - start;
     }
 
-    /** Whether a line feed ended the line; only a file's last line lacks it. */
+    /** Returns whether a line feed ended the line; only a file's last line lacks it. */
     public boolean terminated() {
         return terminated;
     }

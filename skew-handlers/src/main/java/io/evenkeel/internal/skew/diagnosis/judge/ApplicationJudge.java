@@ -201,7 +201,7 @@ public final class ApplicationJudge {
         return new JudgedStage(facts, finding, verdict);
     }
 
-    /** Whether tasks ran for a time that matters, though none ended. */
+    /** Returns whether tasks ran for a time that matters, though none ended. */
     private static boolean ranLong(TaskTable tasks) {
         for (int row = 0; row < tasks.rows(); row++) {
             if (tasks.durationMillis(row) >= StageTasks.TELLING_MILLIS) {

@@ -73,7 +73,7 @@ public record ApplicationVerdict(
         return engineVersion.isEmpty() ? "Spark " + sparkVersion : "Evenkeel " + engineVersion;
     }
 
-    /** Whether its tasks ran in the driver, which has cores but no executors. */
+    /** Returns whether its tasks ran in the driver, which has cores but no executors. */
     public boolean isLocal() {
         return lanes.stream().allMatch(lane -> lane.executor().equals("driver"));
     }

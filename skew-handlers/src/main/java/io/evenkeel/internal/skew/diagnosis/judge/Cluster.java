@@ -100,7 +100,7 @@ final class Cluster {
         return byArrival.isEmpty() ? 0 : byArrival.get(0).added();
     }
 
-    /** Whether no task ran on an executor before a time. */
+    /** Returns whether no task ran on an executor before a time. */
     boolean isNew(int executor, long time) {
         return firstLaunch[executor] >= time;
     }
@@ -123,8 +123,8 @@ final class Cluster {
     }
 
     /**
-     * How many tasks could run at once between two times: each executor counts with the part of the time that it lived; 0 if
-     * the log doesn't hold the executors.
+     * Returns how many tasks could run at once between two times: each executor counts with the part of the time that
+     * it lived; 0 if the log doesn't hold the executors.
      */
     int cores(long from, long to) {
         double sum = 0;

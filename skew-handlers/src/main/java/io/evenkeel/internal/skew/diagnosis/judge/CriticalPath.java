@@ -38,7 +38,7 @@ public record CriticalPath(List<StageVerdict> stages, long millis, long stageMil
         return new CriticalPath(chain, Math.max(millis, covered), covered, skewMillis);
     }
 
-    /** The part that is not covered by stages. */
+    /** Returns the part that is not covered by stages. */
     public long driverMillis() {
         return millis - stageMillis;
     }

@@ -59,7 +59,7 @@ public record Distribution(
         return count == 0 ? 0 : sum / count;
     }
 
-    /** NaN if the median is 0: then the ratio says nothing. */
+    /** Returns NaN if the median is 0, which makes the ratio meaningless. */
     public double maxOverMedian() {
         return median == 0 ? Double.NaN : max / median;
     }

@@ -27,7 +27,7 @@ public record ExecutorLane(String executor, String host, int cores, List<Integer
         percent = List.copyOf(percent);
     }
 
-    /** The executors that worked most, in the order in which they came. */
+    /** Returns the executors that worked most, in the order in which they came. */
     static List<ExecutorLane> of(ApplicationLog application, long start, long millis) {
         int executors = application.executors().size();
         double step = Math.max(1, millis / (double) STEPS);

@@ -11,7 +11,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
  */
 public record HotKey(String key, long atLeast, long atMost, double shareAtLeast, double shareAtMost, int writtenBy) {
 
-    /** The share in words: {@code 58 %}, or {@code 58 % to 61 %}. */
+    /** Returns the share in words: {@code 58 %}, or {@code 58 % to 61 %}. */
     public String share() {
         String low = Words.percent(shareAtLeast);
         String high = Words.percent(shareAtMost);

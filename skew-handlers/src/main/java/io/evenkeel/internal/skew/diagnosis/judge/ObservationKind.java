@@ -10,7 +10,7 @@ public enum ObservationKind {
     PLAN_ADAPTED(false),
     /** A skewed partition that adaptive execution could not split, and why. */
     SKEW_REMAINS(false),
-    /** What the skew extension for Spark SQL did; only the plugin's report has it. */
+    /** A rewrite by the skew extension for Spark SQL; only the plugin's report has it. */
     SKEW_REWRITE(false),
     PYTHON_TIME(false),
     /** Work that was done twice, which persisting would save. */
@@ -34,7 +34,7 @@ public enum ObservationKind {
         return advises;
     }
 
-    /** Its name in JSON, such as {@code small-files-read}. */
+    /** Returns its name in JSON, such as {@code small-files-read}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

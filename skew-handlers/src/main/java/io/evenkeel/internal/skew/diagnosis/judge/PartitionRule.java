@@ -178,7 +178,7 @@ final class PartitionRule {
         return Optional.of(StageFinding.of(StageClass.TOO_MANY_TASKS, text, facts, new long[] {after}));
     }
 
-    /** Whether the half of the tasks with more records takes clearly longer than the other. */
+    /** Returns whether the half of the tasks with more records takes clearly longer than the other. */
     private boolean growsWithData() {
         double median = Distribution.of(tasks.records()).median();
         double[] sums = new double[2];

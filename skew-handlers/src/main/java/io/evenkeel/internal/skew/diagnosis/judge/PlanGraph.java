@@ -33,16 +33,16 @@ public record PlanGraph(String title, List<Box> boxes, List<Edge> edges, boolean
     /**
      * An operator.
      *
-     * @param rows that it put out; -1 if the log doesn't say
-     * @param millis that it took in all tasks together; -1 if the log doesn't say
+     * @param rows its output rows; -1 if the log lacks them
+     * @param millis its total time in all tasks; -1 if the log lacks it
      */
     public record Operator(String name, long rows, long millis) {}
 
     /**
      * Rows that went from one stage to another, by their indexes among the boxes.
      *
-     * @param rows -1 if the log doesn't say
-     * @param bytes -1 if the log doesn't say
+     * @param rows -1 if the log lacks them
+     * @param bytes -1 if the log lacks them
      */
     public record Edge(int from, int to, long rows, long bytes) {}
 }

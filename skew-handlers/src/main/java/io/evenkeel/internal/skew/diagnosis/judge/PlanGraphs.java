@@ -67,7 +67,7 @@ final class PlanGraphs {
         return stages.stream().mapToLong(StageVerdict::millis).sum();
     }
 
-    /** The last attempts of the stages of each query, or of each job that belongs to none. */
+    /** Returns the last attempts of the stages of each query, or of each job that belongs to none. */
     private Collection<List<StageVerdict>> groups(List<StageVerdict> stages) {
         Map<Integer, Integer> jobOf = new HashMap<>();
         for (JobLog job : application.jobs()) {

@@ -58,7 +58,7 @@ public enum RemedyKind {
         return codes;
     }
 
-    /** Its name in JSON, such as {@code split-hot-keys}. */
+    /** Returns its name in JSON, such as {@code split-hot-keys}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

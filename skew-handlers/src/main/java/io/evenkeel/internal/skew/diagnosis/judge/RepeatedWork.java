@@ -97,7 +97,10 @@ final class RepeatedWork {
             return stage.plan().lineage().containsAll(other.stage.plan().nodes());
         }
 
-        /** Whether the same operators ran once more, as for a sample before a sort, or for the next rows of a limit. */
+        /**
+         * Returns whether the same operators ran once more, as for a sample before a sort, or for the next rows of a
+         * limit.
+         */
         private boolean isAgain(Work other) {
             List<PlanNode> nodes = stage.plan().nodes();
             return nodes.equals(other.stage.plan().nodes());

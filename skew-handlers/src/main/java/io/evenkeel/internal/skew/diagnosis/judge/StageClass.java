@@ -30,7 +30,7 @@ public enum StageClass {
         this.label = label;
     }
 
-    /** Its name in JSON. */
+    /** Returns its name in JSON. */
     public String key() {
         return key;
     }

@@ -158,7 +158,7 @@ final class StageTasks {
         return all;
     }
 
-    /** How many of them had not ended when the stage or the log did. */
+    /** Returns how many of them had not ended when the stage or the log did. */
     int unfinished() {
         return unfinished;
     }
@@ -180,7 +180,7 @@ final class StageTasks {
         return table;
     }
 
-    /** Whether the data is what tasks read; otherwise it is what they wrote. */
+    /** Returns whether the data is what tasks read; otherwise it is what they wrote. */
     boolean reads() {
         return reads;
     }
@@ -197,7 +197,7 @@ final class StageTasks {
         return records;
     }
 
-    /** Whether bytes were counted, and for all tasks that have records. */
+    /** Returns whether bytes were counted, and for all tasks that have records. */
     boolean bytesUsable() {
         if (!any(bytes)) {
             return false;

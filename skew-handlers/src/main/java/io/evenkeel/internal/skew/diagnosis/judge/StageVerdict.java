@@ -77,7 +77,7 @@ public record StageVerdict(
         return recoverableMillis() > 0 && recoverableMillis() * 100 >= beforeMillis;
     }
 
-    /** Whether it is worth a reader's time; start-up cost and ratios over nothing are not. */
+    /** Returns whether it is worth a reader's time; start-up cost and ratios over nothing are not. */
     public boolean isFinding() {
         return switch (stageClass) {
             case DATA_SKEW, NESTED_LOOP_JOIN, SPILL, LOCALITY_WAIT, TOO_FEW_TASKS, SINGLE_MERGE, TOO_MANY_TASKS -> true;

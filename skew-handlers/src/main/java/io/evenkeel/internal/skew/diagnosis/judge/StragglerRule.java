@@ -67,7 +67,7 @@ final class StragglerRule {
         this.extraMillis = extra;
     }
 
-    /** The straggler of a stage, if it has one. */
+    /** Returns the straggler of a stage, if it has one. */
     static Optional<Straggler> find(StageFacts facts) {
         StageTasks tasks = facts.tasks();
         if (tasks.count() < MIN_TASKS) {
@@ -161,7 +161,7 @@ final class StragglerRule {
         return computing >= HALF * extraMillis;
     }
 
-    /** A task's time above the median; 0 if it is not slow. */
+    /** Returns a task's time above the median; 0 if it is not slow. */
     private double extra(int task) {
         return slow[task] ? tasks.durations()[task] - median : 0;
     }
@@ -234,8 +234,8 @@ final class StragglerRule {
     }
 
     /**
-     * Whether an executor came when others had worked for a while, and all its slow tasks began soon: its JVM has to load and compile
-     * first what theirs have.
+     * Returns whether an executor came when others had worked for a while, and all its slow tasks began soon: its JVM
+     * has to load and compile first what theirs have.
      */
     private boolean isWarmingUp(int executor) {
         Map<Integer, Long> firstLaunches = new HashMap<>();
@@ -254,7 +254,7 @@ final class StragglerRule {
         return othersAreWarm && cluster.isNew(executor, first) && lastSlow < first + WARM_UP_MILLIS;
     }
 
-    /** Which part of the slow tasks' extra time a measure's extra amount accounts for. */
+    /** Returns which part of the slow tasks' extra time a measure's extra amount accounts for. */
     private double extraShare(Measure measure) {
         long[] values = tasks.column(measure);
         return share(values);
@@ -302,7 +302,7 @@ final class StragglerRule {
         return farther >= MOST * extraMillis;
     }
 
-    /** The executor with nearly all the extra time; empty if there is none or it ran most tasks. */
+    /** Returns the executor with nearly all the extra time; empty if there is none or it ran most tasks. */
     private OptionalInt place() {
         Map<Integer, int[]> byExecutor = new HashMap<>();
         Map<Integer, Double> extraOf = new HashMap<>();

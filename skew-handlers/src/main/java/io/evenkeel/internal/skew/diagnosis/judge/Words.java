@@ -20,7 +20,7 @@ public final class Words {
 
     private Words() {}
 
-    /** The first of some numbers: {@code 4 and 6}, or {@code 1, 2 and 7}. */
+    /** Returns the first of some numbers: {@code 4 and 6}, or {@code 1, 2 and 7}. */
     public static String list(List<Integer> numbers) {
         List<String> texts =
                 numbers.stream().limit(MAX_LISTED).map(String::valueOf).toList();
@@ -33,7 +33,7 @@ public final class Words {
                 : String.join(", ", texts.subList(0, last)) + " and " + texts.get(last);
     }
 
-    /** A size in powers of 1024, such as {@code 57.1 MB}. */
+    /** Returns a size in powers of 1024, such as {@code 57.1 MB}. */
     public static String bytes(double bytes) {
         return scaled(bytes, 1024, BYTE_UNITS, " ");
     }
@@ -48,7 +48,7 @@ public final class Words {
         return count((double) count);
     }
 
-    /** A count, such as {@code 8.74 M}; exact below ten thousand. */
+    /** Returns a count, such as {@code 8.74 M}; exact below ten thousand. */
     public static String count(double count) {
         return count < 10_000 ? String.format(Locale.ROOT, "%.0f", count) : scaled(count, 1000, COUNT_UNITS, "");
     }
@@ -58,7 +58,7 @@ public final class Words {
         return time((double) millis);
     }
 
-    /** A time, such as {@code 430 ms}, {@code 6.4 s}, {@code 12 min 5 s} or {@code 3 h 20 min}. */
+    /** Returns a time, such as {@code 430 ms}, {@code 6.4 s}, {@code 12 min 5 s} or {@code 3 h 20 min}. */
     public static String time(double millis) {
         if (millis < 1_000) {
             return String.format(Locale.ROOT, "%.0f ms", millis);
@@ -84,7 +84,7 @@ public final class Words {
                 : String.format(Locale.ROOT, ratio < 100 ? "%.1fx" : "%.0fx", ratio);
     }
 
-    /** A share from 0 to 1 in percent. */
+    /** Returns a share from 0 to 1 in percent. */
     public static String percent(double share) {
         return String.format(Locale.ROOT, share > 0 && share < 0.01 ? "%.1f %%" : "%.0f %%", share * 100);
     }
@@ -127,7 +127,7 @@ public final class Words {
         return number + gap + units[unit];
     }
 
-    /** A hash of a key; one that is a hash already stays as it is. */
+    /** Returns a hash of a key; one that is a hash already stays as it is. */
     public static String hash(String key) {
         if (key.startsWith(HASHED)) {
             return key;

@@ -65,12 +65,12 @@ public final class ApplicationDetails {
         return ui;
     }
 
-    /** A stage as the last job with it planned it, whether it ran or not. */
+    /** Returns a stage as the last job with it planned it, whether it ran or not. */
     public Optional<StageLog> planned(int stage) {
         return Optional.ofNullable(planned.get(stage));
     }
 
-    /** A part of the environment by the name that it has in logs, such as {@code Spark Properties}. */
+    /** Returns a part of the environment by the name that it has in logs, such as {@code Spark Properties}. */
     public Map<String, String> environment(String part) {
         return Collections.unmodifiableMap(environment.getOrDefault(part, Map.of()));
     }

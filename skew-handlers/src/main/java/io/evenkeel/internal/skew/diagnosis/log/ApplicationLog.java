@@ -173,7 +173,7 @@ public final class ApplicationLog {
         }
     }
 
-    /** Number of an executor, new if it was never seen. */
+    /** Returns an executor's number, assigning one if it is new. */
     int executorNumber(String executor, String host) {
         Integer known = executorNumbers.get(executor);
         if (known != null) {
@@ -193,7 +193,7 @@ public final class ApplicationLog {
         executors.set(number, executor);
     }
 
-    /** Empty if the log lacks it. */
+    /** Returns empty if the log lacks it. */
     public String id() {
         return id;
     }
@@ -226,17 +226,17 @@ public final class ApplicationLog {
         return sparkVersion.isEmpty() ? "unknown" : sparkVersion;
     }
 
-    /** Milliseconds since 1970; 0 if unknown. */
+    /** Returns milliseconds since 1970; 0 if unknown. */
     public long started() {
         return started;
     }
 
-    /** Milliseconds since 1970; 0 if the log lacks the end. */
+    /** Returns milliseconds since 1970; 0 if the log lacks the end. */
     public long ended() {
         return ended;
     }
 
-    /** The last time at which the log shows the application alive, its end included; 0 if unknown. */
+    /** Returns the last time at which the log shows the application alive, its end included; 0 if unknown. */
     public long lastSeen() {
         return Math.max(ended, lastSeen);
     }
@@ -315,7 +315,7 @@ public final class ApplicationLog {
         return Optional.ofNullable(settings.get(key));
     }
 
-    /** Sum of all task ends. */
+    /** Returns the total number of task ends. */
     public long taskEnds() {
         long sum = 0;
         for (StageLog stage : stages.values()) {

@@ -33,7 +33,7 @@ final class DetailReader {
         };
     }
 
-    /** The stages of a job as it plans them. */
+    /** Returns the stages of a job as it plans them. */
     static List<StageLog> planned(JsonCursor json, SharedTexts texts) {
         List<StageLog> stages = new ArrayList<>();
         if (json.enterArray()) {

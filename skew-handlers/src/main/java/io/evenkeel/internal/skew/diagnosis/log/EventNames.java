@@ -47,12 +47,12 @@ final class EventNames {
 
     private EventNames() {}
 
-    /** Whether the name is one that Spark writes, or the class name of another listener's event. */
+    /** Returns whether the name is one that Spark writes, or the class name of another listener's event. */
     static boolean isKnown(String name) {
         return SPARK.contains(name) || name.indexOf('.') > 0;
     }
 
-    /** Whether the name shows that the file is an event log. */
+    /** Returns whether the name shows that the file is an event log. */
     static boolean isSpark(String name) {
         return SPARK.contains(name) || name.startsWith("org.apache.spark.");
     }

@@ -78,19 +78,19 @@ final class EventReader {
         }
     }
 
-    /** The applications read, the last one first being closed; none if no line was an event. */
+    /** Returns the applications read, the last one first being closed; none if no line was an event. */
     List<ApplicationLog> applications() {
         List<ApplicationLog> all = new ArrayList<>(applications);
         all.add(application);
         return all;
     }
 
-    /** Whether further task ends of the application would no longer be measured. */
+    /** Returns whether further task ends of the application would no longer be measured. */
     boolean isFull() {
         return measuredTasks >= limits.maxTasks();
     }
 
-    /** The application that the last lines were about. */
+    /** Returns the application that the last lines were about. */
     ApplicationLog latest() {
         return application;
     }
@@ -103,7 +103,7 @@ final class EventReader {
         }
     }
 
-    /** Whether any event of Spark was among the lines. */
+    /** Returns whether any event of Spark was among the lines. */
     boolean isEventLog() {
         return sparkEvents > 0;
     }
@@ -147,7 +147,7 @@ final class EventReader {
         };
     }
 
-    /** The event's name where Spark puts it, at the start of the line; empty if it isn't there. */
+    /** Returns the event's name where Spark puts it, at the start of the line; empty if it isn't there. */
     private static String usualName(byte[] buffer, int start, int length) {
         if (length < USUAL_START.length) {
             return "";

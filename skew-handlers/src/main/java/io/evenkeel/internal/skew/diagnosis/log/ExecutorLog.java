@@ -3,8 +3,8 @@ package io.evenkeel.internal.skew.diagnosis.log;
 /**
  * An executor. Times are milliseconds since 1970.
  *
- * @param cores 0 if the log doesn't say
- * @param added 0 if the log doesn't say
+ * @param cores 0 if the log lacks them
+ * @param added 0 if the log lacks it
  * @param removed 0 if it lived to the end
  * @param removedReason empty if it lived to the end
  */

@@ -12,7 +12,7 @@ final class FieldNames {
     private final byte[][] bytes = new byte[SLOTS][];
     private final String[] names = new String[SLOTS];
 
-    /** The name in these bytes, which hold no escape. */
+    /** Returns the name in these bytes, which hold no escape. */
     String name(byte[] buffer, int from, int to) {
         int length = to - from;
         if (length == 0 || length > MAX_LENGTH) {

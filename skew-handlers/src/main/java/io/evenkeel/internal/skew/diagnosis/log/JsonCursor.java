@@ -46,7 +46,7 @@ final class JsonCursor {
         toNext();
     }
 
-    /** Whether a number was out of its range. */
+    /** Returns whether a number was out of its range. */
     boolean damaged() {
         return damaged;
     }
@@ -172,7 +172,7 @@ final class JsonCursor {
         return next == ',' || next == '}' || next == ']' || next <= ' ';
     }
 
-    /** A number that fits an int. */
+    /** Returns a number that fits an int. */
     int count(int absent) {
         long value = number(absent);
         if (value > Integer.MAX_VALUE) {

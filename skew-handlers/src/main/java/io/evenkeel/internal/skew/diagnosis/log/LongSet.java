@@ -10,7 +10,7 @@ final class LongSet {
     private long[] slots = filled(16);
     private int size;
 
-    /** False if it was there already. */
+    /** Returns false if it was there already. */
     boolean add(long value) {
         if (size * 2 >= slots.length) {
             long[] old = slots;

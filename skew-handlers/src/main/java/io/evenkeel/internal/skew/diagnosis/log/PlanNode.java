@@ -21,7 +21,7 @@ public record PlanNode(int parent, int codegen, String name, String text, List<P
         return new PlanNode(parent, codegen, name, text, found);
     }
 
-    /** The accumulator of a metric. */
+    /** Returns the accumulator of a metric. */
     public OptionalLong accumulator(String metric) {
         for (PlanMetric each : metrics) {
             if (each.name().equals(metric)) {

@@ -32,7 +32,7 @@ public final class RunningLog {
         application().missingEvents = events;
     }
 
-    /** Whether it has as many tasks as it may hold; further ones are only counted. */
+    /** Returns whether it has as many tasks as it may hold; further ones are only counted. */
     public boolean isFull() {
         return reader.isFull();
     }

@@ -128,7 +128,7 @@ final class StageInfoReader {
         }
     }
 
-    /** An array of small numbers; others are left out. */
+    /** Returns an array of small numbers; others are left out. */
     static List<Integer> ids(JsonCursor json) {
         List<Integer> ids = new ArrayList<>();
         if (json.enterArray()) {
@@ -193,7 +193,7 @@ final class StageInfoReader {
         return persisted;
     }
 
-    /** The name in a scope, which is JSON inside a string: {@code {"id":"3","name":"reduceByKey"}}. */
+    /** Returns the name in a scope, which is JSON inside a string: {@code {"id":"3","name":"reduceByKey"}}. */
     private static String scopeName(String scope) {
         String mark = "\"name\":\"";
         int from = scope.indexOf(mark);

@@ -126,42 +126,42 @@ public final class StageLog {
         return attempt;
     }
 
-    /** The operation and line that made the stage, such as {@code count at Job.scala:20}. */
+    /** Returns the operation and line that made the stage, such as {@code count at Job.scala:20}. */
     public String name() {
         return name;
     }
 
-    /** The call stack of that line, as far as the log has it. */
+    /** Returns the call stack of that line, as far as the log has it. */
     public String details() {
         return details;
     }
 
-    /** How many tasks the stage was planned with; 0 if the log lacks it. */
+    /** Returns how many tasks the stage was planned with; 0 if the log lacks it. */
     public int declaredTasks() {
         return declaredTasks;
     }
 
-    /** Milliseconds since 1970; 0 if unknown. */
+    /** Returns milliseconds since 1970; 0 if unknown. */
     public long submitted() {
         return submitted;
     }
 
-    /** Milliseconds since 1970; 0 if the log lacks the completion. */
+    /** Returns milliseconds since 1970; 0 if the log lacks the completion. */
     public long completed() {
         return completed;
     }
 
-    /** Empty if the stage did not fail. */
+    /** Returns empty if the stage did not fail. */
     public String failureReason() {
         return failureReason;
     }
 
-    /** Whether the log holds the stage's end, and it did not fail. */
+    /** Returns whether the log holds the stage's end, and it did not fail. */
     public boolean succeeded() {
         return completed > 0 && failureReason.isEmpty();
     }
 
-    /** Whether tasks of the stage reported this accumulator. */
+    /** Returns whether tasks of the stage reported this accumulator. */
     public boolean reported(long accumulator) {
         return Arrays.binarySearch(accumulators, accumulator) >= 0;
     }
@@ -176,7 +176,7 @@ public final class StageLog {
         return rdds;
     }
 
-    /** Ids of the stages whose shuffle it reads. */
+    /** Returns the ids of the stages whose shuffle it reads. */
     public List<Integer> parents() {
         return parents;
     }
@@ -185,17 +185,17 @@ public final class StageLog {
         return tasks;
     }
 
-    /** The first failed attempts. */
+    /** Returns the first failed attempts. */
     public List<FailedTask> failures() {
         return List.copyOf(failures);
     }
 
-    /** How many attempts ended so. */
+    /** Returns how many attempts ended so. */
     public int count(TaskOutcome outcome) {
         return outcomes[outcome.ordinal()];
     }
 
-    /** All task ends. */
+    /** Returns the number of task ends. */
     public int taskEnds() {
         int sum = 0;
         for (int count : outcomes) {
@@ -204,12 +204,15 @@ public final class StageLog {
         return sum;
     }
 
-    /** How many tasks run now, in a log that is read while it is written. */
+    /** Returns how many tasks run now, in a log that is read while it is written. */
     public int runningTasks() {
         return running.size();
     }
 
-    /** The program's own accumulators, and what they had summed up when the stage ended; only where details are read. */
+    /**
+     * Returns the program's own accumulators, and what they had summed up when the stage ended; only where details are
+     * read.
+     */
     public List<CounterLog> counters() {
         return counters;
     }

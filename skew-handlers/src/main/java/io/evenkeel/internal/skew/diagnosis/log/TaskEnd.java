@@ -53,7 +53,7 @@ final class TaskEnd {
         accumulators[accumulatorCount++] = accumulator;
     }
 
-    /** Ids of the accumulators that the task reported, ascending. */
+    /** Returns the ids of the accumulators that the task reported, ascending. */
     long[] accumulators() {
         long[] ids = Arrays.copyOf(accumulators, accumulatorCount);
         Arrays.sort(ids);

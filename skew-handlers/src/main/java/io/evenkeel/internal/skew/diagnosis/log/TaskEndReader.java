@@ -62,7 +62,7 @@ final class TaskEndReader {
         }
     }
 
-    /** The first line of an error; of a Python error the last, which names it. */
+    /** Returns the first line of an error; of a Python error the last, which names it. */
     private static String tellingLine(String text) {
         String line = text.lines().findFirst().orElse("");
         if (line.startsWith("Traceback")) {

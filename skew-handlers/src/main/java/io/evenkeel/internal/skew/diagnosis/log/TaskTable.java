@@ -57,7 +57,7 @@ public final class TaskTable {
         rows++;
     }
 
-    /** When each partition was done, by its index. */
+    /** Returns when each partition was done, by its index. */
     Map<Integer, Long> firstSuccesses() {
         Map<Integer, Long> times = new HashMap<>();
         for (int row = 0; row < rows; row++) {
@@ -101,7 +101,7 @@ public final class TaskTable {
         return Math.max(0, get(row, Measure.FINISHED) - get(row, Measure.LAUNCHED));
     }
 
-    /** The partition, by its index in the stage. */
+    /** Returns the partition, by its index in the stage. */
     public int index(int row) {
         return indexes[row];
     }
@@ -110,7 +110,7 @@ public final class TaskTable {
         return attempts[row];
     }
 
-    /** Number of the executor in {@link ApplicationLog#executors()}. */
+    /** Returns the number of the executor in {@link ApplicationLog#executors()}. */
     public int executor(int row) {
         return executors[row];
     }

@@ -25,7 +25,7 @@ record ExchangeText(String text) {
 
     private static final Pattern EXPRESSION_ID = Pattern.compile("#\\d+L?");
 
-    /** Whether the program gave the number of partitions. */
+    /** Returns whether the program gave the number of partitions. */
     boolean isProgram() {
         boolean unmarked = text.matches(".*RoundRobinPartitioning\\(\\d+\\)\\s*");
         return text.contains("REPARTITION_BY_NUM")
@@ -34,7 +34,7 @@ record ExchangeText(String text) {
                 || unmarked;
     }
 
-    /** Whether the program asked for this shuffle, but not for a number. */
+    /** Returns whether the program asked for this shuffle, but not for a number. */
     boolean isRebalance() {
         return text.contains("REPARTITION_BY_COL") || text.contains(" REPARTITION,") || text.contains("REBALANCE_");
     }

@@ -16,7 +16,7 @@ public enum OperatorKind {
     SCAN,
     OTHER;
 
-    /** The kind of an operator of an RDD program or a SQL plan; OTHER if it is none that moves data. */
+    /** Returns the kind of an operator of an RDD program or a SQL plan; OTHER if it is none that moves data. */
     static OperatorKind of(String operator, String text) {
         String name = operator.toLowerCase(Locale.ROOT);
         if (name.contains("fulljoin") || name.contains("fullouterjoin")) {

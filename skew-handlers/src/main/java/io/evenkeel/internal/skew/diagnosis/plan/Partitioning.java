@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * How the rows of a stage came to its tasks.
  *
- * @param number the number that was asked for; 0 if the log doesn't say
+ * @param number the number that was requested; 0 if the log lacks it
  * @param keys columns or expressions by which a shuffle divided them; empty without any
  */
 public record Partitioning(PartitionedBy by, int number, List<String> keys) {

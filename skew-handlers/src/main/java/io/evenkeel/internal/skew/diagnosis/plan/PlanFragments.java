@@ -135,13 +135,13 @@ final class PlanFragments {
         return nodes.get(place);
     }
 
-    /** The operator that takes the rows of another, if it ran in the same stage. */
+    /** Returns the operator that takes the rows of another, if it ran in the same stage. */
     Optional<Integer> above(int place) {
         int parent = nodes.get(place).parent();
         return parent < 0 || fragments[parent] != fragments[place] ? Optional.empty() : Optional.of(parent);
     }
 
-    /** An exchange, or the one that a reused one stands for. */
+    /** Returns an exchange, or the one that a reused one stands for. */
     Optional<PlanNode> exchangeAt(int place) {
         PlanNode node = nodes.get(place);
         if (isExchange(node)) {

@@ -54,7 +54,7 @@ final class RddPlan {
                 Optional.empty());
     }
 
-    /** The operator of the dataset that reads a shuffle, else the one that remedies know best. */
+    /** Returns the operator of the dataset that reads a shuffle, else the one that remedies know best. */
     private static Operator fromDatasets(StageLog stage) {
         List<RddInfo> readers =
                 stage.rdds().stream().filter(RddPlan::readsShuffle).toList();

@@ -55,7 +55,7 @@ final class SqlPlan {
                 write(nodes)));
     }
 
-    /** The operator that the rows were moved for; in a stage that reads no shuffle the one that reads them. */
+    /** Returns the operator that the rows were moved for; in a stage that reads no shuffle the one that reads them. */
     private Reader reader(List<Integer> places) {
         Optional<Reader> best = Optional.empty();
         for (int place : places) {

@@ -46,7 +46,7 @@ public record StagePlan(
         lineage = List.copyOf(lineage);
     }
 
-    /** Whether it belongs to a SQL query. */
+    /** Returns whether it belongs to a SQL query. */
     public boolean sql() {
         return execution >= 0;
     }
@@ -68,7 +68,7 @@ public record StagePlan(
                 .toList();
     }
 
-    /** The first operator whose name contains a word, from the end of the stage on. */
+    /** Returns the first operator whose name contains a word, from the end of the stage on. */
     public Optional<PlanNode> node(String word) {
         return nodes.stream().filter(node -> node.name().contains(word)).findFirst();
     }

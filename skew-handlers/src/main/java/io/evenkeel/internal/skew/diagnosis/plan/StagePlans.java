@@ -75,17 +75,17 @@ public final class StagePlans {
         return stage.rdds().stream().anyMatch(rdd -> rdd.name().equals("PythonRDD"));
     }
 
-    /** The job that a stage was first planned for. */
+    /** Returns the job that a stage was first planned for. */
     public Optional<JobLog> job(StageLog stage) {
         return Optional.ofNullable(jobOfStage.get(stage.id()));
     }
 
-    /** A setting as the stage's session had it, else as the application was started with. */
+    /** Returns a setting as the stage's session had it, else as the application was started with. */
     public Optional<String> setting(StageLog stage, String key) {
         return job(stage).map(job -> job.settings().get(key)).or(() -> application.setting(key));
     }
 
-    /** Whether adaptive execution ran the query of a stage. */
+    /** Returns whether adaptive execution ran the query of a stage. */
     public boolean isAdaptive(StagePlan plan) {
         return application.sqlExecution(plan.execution()).stream()
                 .flatMap(query -> query.nodes().stream())

@@ -119,7 +119,7 @@ public record Steps(
         return lists;
     }
 
-    /** Whether it does more than read. */
+    /** Returns whether it does more than read. */
     public boolean isWork() {
         return !sources.isEmpty() && !calculations().isEmpty();
     }
@@ -135,7 +135,7 @@ public record Steps(
                 && (conditions.equals(other.conditions) || (contains && shares));
     }
 
-    /** Whether both call the same functions for the same rows, whatever they pick or sum up from it. */
+    /** Returns whether both call the same functions for the same rows, whatever they pick or sum up from it. */
     public boolean sharesCalls(Steps other) {
         boolean contains = early.containsAll(other.early) || other.early.containsAll(early);
         return contains && likeness(called(), other.called()) >= ALIKE;
@@ -145,12 +145,12 @@ public record Steps(
         return expressions.stream().filter(Steps::calls).collect(Collectors.toSet());
     }
 
-    /** Whether an expression costs more than arithmetic. */
+    /** Returns whether an expression costs more than arithmetic. */
     private static boolean calls(String expression) {
         return CALL.matcher(expression).find();
     }
 
-    /** The part of the shorter one's calculations that the other has, too; 0 if one has none. */
+    /** Returns the part of the shorter one's calculations that the other has, too; 0 if one has none. */
     private static double likeness(Set<String> own, Set<String> others) {
         int shorter = Math.min(own.size(), others.size());
         long same = own.stream().filter(others::contains).count();
@@ -163,7 +163,7 @@ public record Steps(
         return all;
     }
 
-    /** Whether all it reads are numbers that Spark made itself: many programs begin so, for different rows. */
+    /** Returns whether all it reads are numbers that Spark made itself: many programs begin so, for different rows. */
     public boolean isGenerated() {
         return sources.stream().allMatch(source -> source.startsWith("Range "));
     }

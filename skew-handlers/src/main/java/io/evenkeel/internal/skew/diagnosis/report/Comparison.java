@@ -47,13 +47,13 @@ public record Comparison(ApplicationVerdict before, ApplicationVerdict after, Li
     /** A stage in both runs, or in one of them. */
     public record Pair(Optional<StageVerdict> before, Optional<StageVerdict> after) {
 
-        /** How much longer the stage took in the later run; what is missing counts as 0. */
+        /** Returns how much longer the stage took in the later run; what is missing counts as 0. */
         public long addedMillis() {
             return after.map(StageVerdict::millis).orElse(0L)
                     - before.map(StageVerdict::millis).orElse(0L);
         }
 
-        /** Whether the class changed, or the stage is in one run only. */
+        /** Returns whether the class changed, or the stage is in one run only. */
         public boolean changedClass() {
             return !before.map(StageVerdict::stageClass).equals(after.map(StageVerdict::stageClass));
         }

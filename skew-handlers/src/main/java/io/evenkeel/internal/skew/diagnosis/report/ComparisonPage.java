@@ -15,7 +15,7 @@ public final class ComparisonPage {
 
     private ComparisonPage() {}
 
-    /** The page. */
+    /** Returns the page. */
     public static String of(Comparison comparison) {
         ApplicationVerdict before = comparison.before();
         ApplicationVerdict after = comparison.after();

@@ -11,7 +11,7 @@ final class Estimates {
 
     private Estimates() {}
 
-    /** A sentence; empty without stages. */
+    /** Returns a sentence; empty without stages. */
     static String of(ApplicationVerdict application) {
         List<String> parts = new ArrayList<>();
         for (Estimate estimate : application.estimates()) {

@@ -15,7 +15,9 @@ public final class HotKeyLine {
 
     private HotKeyLine() {}
 
-    /** The stage with its operator and the line of the program, as far as they are known, and its hottest keys. */
+    /**
+     * Returns the stage with its operator and the line of the program, as far as they are known, and its hottest keys.
+     */
     public static String of(StageVerdict stage) {
         StagePlan plan = stage.plan();
         String what = plan.detail().isEmpty() ? plan.operator() : plan.detail();

@@ -30,13 +30,13 @@ public final class Html {
         return this;
     }
 
-    /** An element that holds a text. */
+    /** Appends an element with text content. */
     public Html element(String tag, String text) {
         int end = tag.indexOf(' ');
         return raw("<" + tag + ">").text(text).raw("</" + (end < 0 ? tag : tag.substring(0, end)) + ">\n");
     }
 
-    /** A table row of cells. */
+    /** Appends a table row. */
     public Html row(String cell, String... texts) {
         raw("<tr>");
         for (String text : texts) {

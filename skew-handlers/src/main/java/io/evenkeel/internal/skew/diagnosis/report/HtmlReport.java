@@ -36,7 +36,7 @@ public final class HtmlReport {
         this.html = html;
     }
 
-    /** The page. */
+    /** Returns the page. */
     public static String of(Report report) {
         HtmlReport writer = new HtmlReport(new Html());
         writer.page(report);

@@ -36,7 +36,7 @@ public final class JsonReport {
         json = factory.createGenerator(ObjectWriteContext.empty(), text);
     }
 
-    /** The report, in ASCII with all else escaped, ending with a line feed. */
+    /** Returns the report, in ASCII with all else escaped, ending with a line feed. */
     public static String of(Report report) {
         JsonReport writer = new JsonReport();
         writer.write(report);

@@ -19,7 +19,7 @@ public final class PageParts {
 
     private PageParts() {}
 
-    /** The style sheet of all pages. */
+    /** Returns the style sheet of all pages. */
     public static String style() {
         return HtmlReport.resource("report.css");
     }
@@ -45,7 +45,7 @@ public final class PageParts {
         Charts.bars(html, label, bars);
     }
 
-    /** The page. */
+    /** Returns the page. */
     public static String page(String title, String verdict, List<Bar> bars, List<String> sentences) {
         Html html = new Html();
         HtmlReport.head(html, title);

@@ -17,7 +17,7 @@ final class TextTable {
         rows.add(cells);
     }
 
-    /** The lines, each after the indentation, without blanks at their ends. */
+    /** Returns the lines, each after the indentation, without blanks at their ends. */
     List<String> lines(String indent) {
         int columns = rows.stream().mapToInt(row -> row.length).max().orElse(0);
         int[] widths = new int[columns];
