@@ -482,7 +482,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         return gathered(site, key, 1);
     }
 
-    /** The same with at least so many partitions. */
+    /** Returns a plan in which rows with equal keys are adjacent, with at least this many partitions. */
     final PlanNode gathered(CallSite site, SerializableFunction<?, ?> key, int minPartitions) {
         Partitioning spread = new Partitioning.Hash(Math.max(minPartitions, session.shufflePartitions(node)));
         return reduce(

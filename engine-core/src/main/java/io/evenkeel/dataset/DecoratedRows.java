@@ -23,7 +23,7 @@ final class DecoratedRows {
         return new Projections.ToPair<T, C, T>(Projections.untyped(field), SameValue.function());
     }
 
-    /** The natural order of the field, null first. */
+    /** Returns the natural order of the field, null first. */
     static <T, C extends Comparable<? super C>> SerializableComparator<Pair<C, T>> byField() {
         return SerializableComparator.<Pair<C, T>, C>comparing(new Projections.PairKey<>());
     }

@@ -159,7 +159,7 @@ final class GroupedColumns {
         if (!keys.isEmpty()) {
             return results;
         }
-        // With a call site of its own, withPartitions refuses this node rather than add a row to each partition.
+        // With a call site of its own, withPartitions rejects this node rather than add a row to each partition.
         CallSite last = new CallSite(site.operation(), site.place());
         return new PipeNode(
                 session.newNode(), last, results, new DefaultRowOperator<>(ofNothing(call)), Determinism.DETERMINATE);

@@ -73,7 +73,7 @@ final class Sorts {
             gathered = Reductions.plan(
                     session, site, new ReduceOperator.Rows(), List.of(side), new Partitioning.Hash(1, true));
         }
-        // With a call site of its own, withPartitions refuses this node rather than split the gathered rows.
+        // With a call site of its own, withPartitions rejects this node rather than split the gathered rows.
         CallSite last = new CallSite(site.operation(), site.place());
         return new Dataset<>(session, gathered).pipeInOrder(last, new LimitOperator<>(count, true));
     }

@@ -55,7 +55,7 @@ final class TaskArrays {
         made.add(new WeakReference<>(array));
     }
 
-    /** Returns all arrays to the pool; the task has ended and no longer reads them. */
+    /** Hands all arrays back to the pool; the task has ended and no longer reads them. */
     void leave() {
         for (WeakReference<Object> known : made) {
             Object array = known.get();
