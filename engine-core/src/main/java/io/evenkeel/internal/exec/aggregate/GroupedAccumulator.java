@@ -60,6 +60,15 @@ abstract class GroupedAccumulator<V, C> {
         throw new IllegalStateException("the states are not primitive");
     }
 
+    /**
+     * Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. Returns null
+     * unless the states are stored as rows in columns.
+     */
+    @Nullable
+    Batch storedRows(int first, int count) {
+        return null;
+    }
+
     /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
     void mergeAll(int[] groups, Batch states) {
         throw new IllegalStateException("the states are not primitive");
@@ -81,7 +90,7 @@ abstract class GroupedAccumulator<V, C> {
         return false;
     }
 
-    /** Returns a group id that may be complemented as it is. */
+    /** Returns the id of a group, which may be given as its complement. */
     static int id(int group) {
         return group ^ (group >> (Integer.SIZE - 1));
     }

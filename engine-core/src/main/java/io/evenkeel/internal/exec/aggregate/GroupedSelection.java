@@ -204,11 +204,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     @Nullable
     Object get(int group) {
-        return get(group, 1).value(0);
+        return storedRows(group, 1).value(0);
     }
 
-    /** Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. */
-    Batch get(int first, int count) {
+    @Override
+    Batch storedRows(int first, int count) {
         flush();
         return stored.get(first, count);
     }

@@ -26,8 +26,9 @@ final class StateEncoder {
      * the next call.
      */
     Batch encode(GroupedAccumulator<Object, Object> states, int first, int count) {
-        if (states instanceof GroupedSelection rows) {
-            return rows.get(first, count);
+        Batch stored = states.storedRows(first, count);
+        if (stored != null) {
+            return stored;
         } else if (stateType != null && !states.hasNulls()) {
             Batch columns = new Batch(stateType);
             columns.size(count);

@@ -14,8 +14,8 @@ public interface Operator<I, O> extends Serializable {
     String name();
 
     /**
-     * Whether what it gives depends on how rows lie in partitions: on their number, their order, or their neighbours. Below
-     * such an operator partitions stay as they were planned.
+     * Returns whether its output depends on the partitioning of its input: on the number of rows in a partition, their order,
+     * or their neighbours. The input partitions of such an operator are not split or coalesced.
      */
     default boolean seesPartitions() {
         return true;
@@ -23,12 +23,12 @@ public interface Operator<I, O> extends Serializable {
 
     /** Returns what follows its call site in reports of skew that remains because it {@link #seesPartitions}. */
     default String whyPartitionsMatter() {
-        return "sees how rows lie in partitions";
+        return "depends on the partitioning of its input";
     }
 
     /**
-     * Whether each row it gives comes of one input row, and none of the end: where the input's rows pause, its own pause, and go
-     * on with them. A long chain of such operators is run link by link, not by calls within calls.
+     * Returns whether each output row comes from one input row, and none from the end of the input. Its output then pauses and
+     * resumes with its input, so a long chain of such operators runs iteratively instead of by nested calls.
      */
     default boolean isRowByRow() {
         return false;

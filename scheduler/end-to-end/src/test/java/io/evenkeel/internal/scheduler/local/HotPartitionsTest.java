@@ -397,7 +397,7 @@ final class HotPartitionsTest {
         assertThat(cluster.events(EngineEvent.SkewRemains.class))
                 .singleElement()
                 .satisfies(remains ->
-                        assertThat(remains.reason()).contains("mapPartitions", "sees how rows lie in partitions"));
+                        assertThat(remains.reason()).contains("mapPartitions", "depends on the partitioning"));
     }
 
     @Test

@@ -20,7 +20,7 @@ record ExtensionSettings(Set<SkewRule> rules, boolean dryRun, boolean redactKeys
     static final String PREFIX = "spark.evenkeel.skew.";
 
     static final Setting<Boolean> ENABLED =
-            Setting.flag(PREFIX + "enabled", true, "Whether the extension looks at queries at all.");
+            Setting.flag(PREFIX + "enabled", true, "Whether the extension analyses and rewrites queries.");
 
     static final Setting<Boolean> DRY_RUN = Setting.flag(
             PREFIX + "dryRun", false, "Whether to count hot keys and report the rewrites, but run Spark's own plan.");
