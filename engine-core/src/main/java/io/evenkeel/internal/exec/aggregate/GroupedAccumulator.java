@@ -60,6 +60,11 @@ abstract class GroupedAccumulator<V, C> {
         throw new IllegalStateException("the states are not primitive");
     }
 
+    /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
+    void mergeAll(int[] groups, Batch states) {
+        throw new IllegalStateException("the states are not primitive");
+    }
+
     /**
      * Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. Returns null
      * unless the states are stored as rows in columns.
@@ -67,11 +72,6 @@ abstract class GroupedAccumulator<V, C> {
     @Nullable
     Batch storedRows(int first, int count) {
         return null;
-    }
-
-    /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
-    void mergeAll(int[] groups, Batch states) {
-        throw new IllegalStateException("the states are not primitive");
     }
 
     /** Grows to this many groups. */

@@ -396,8 +396,8 @@ final class HotPartitionsTest {
 
         assertThat(cluster.events(EngineEvent.SkewRemains.class))
                 .singleElement()
-                .satisfies(remains ->
-                        assertThat(remains.reason()).contains("mapPartitions", "depends on the partitioning"));
+                .satisfies(remains -> assertThat(remains.reason())
+                        .contains("mapPartitions", "depends on the partitioning of its input"));
     }
 
     @Test
