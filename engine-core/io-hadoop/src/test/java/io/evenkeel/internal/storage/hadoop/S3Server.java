@@ -2,6 +2,10 @@ package io.evenkeel.internal.storage.hadoop;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -20,6 +24,8 @@ import org.jclouds.ContextBuilder;
 import org.jclouds.blobstore.BlobStore;
 import org.jclouds.blobstore.BlobStoreContext;
 import org.jclouds.blobstore.domain.Blob;
+import org.jclouds.io.Payload;
+import org.jclouds.io.Payloads;
 import org.jclouds.rest.AuthorizationException;
 
 /** A server with the protocol of S3 on this machine, with files in memory. Whoever starts it closes it. */
@@ -59,7 +65,7 @@ final class S3Server implements AutoCloseable {
     }
 
     /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
-    private static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
+    static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
         InvocationHandler handler = (self, method, arguments) -> {
             if (startsChange(method, arguments) && clients.isDead()) {
                 throw new AuthorizationException("the process is dead");
@@ -67,6 +73,7 @@ final class S3Server implements AutoCloseable {
             if (method.getName().equals("list") && failingLists.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
                 throw new IllegalArgumentException("answered with status 400");
             }
+            receiveBodies(arguments);
             try {
                 synchronized (store) {
                     return method.invoke(store, arguments);
@@ -77,6 +84,32 @@ final class S3Server implements AutoCloseable {
         };
         return (BlobStore)
                 Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
+    }
+
+    /**
+     * Reads the body of a request before the store sees it. S3 stores nothing of an incomplete body; S3Proxy's store is
+     * left with a partial file, on which all later listings fail.
+     */
+    private static void receiveBodies(Object[] arguments) {
+        for (int i = 0; arguments != null && i < arguments.length; i++) {
+            if (arguments[i] instanceof Payload body) {
+                arguments[i] = received(body);
+            } else if (arguments[i] instanceof Blob blob) {
+                blob.setPayload(received(blob.getPayload()));
+            }
+        }
+    }
+
+    private static Payload received(Payload body) {
+        try (InputStream bytes = body.openStream()) {
+            ByteArrayOutputStream copy = new ByteArrayOutputStream();
+            bytes.transferTo(copy); // readAllBytes stops early: S3Proxy's stream returns -1 for a read of 0 bytes
+            Payload whole = Payloads.newByteArrayPayload(copy.toByteArray());
+            whole.setContentMetadata(body.getContentMetadata());
+            return whole;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A request must fail as a whole: S3Proxy ends an initiation by writing a stub, and starts an abort by removing it. */
