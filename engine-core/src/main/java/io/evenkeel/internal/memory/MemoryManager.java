@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Before it waits, blocks that borrowed execution's memory are evicted, down to the storage region. Storage: a block
  * gets what is free, after the least recently used blocks were evicted; it never takes from execution, nor the
  * {@link PoolLayout#executionReserve reserve}. Only a task that would fail otherwise
- * {@link #acquireAsLastResort gets more}.
+ * {@link #acquireAsLastResort gets more}. Every eviction starts with the broadcast values that no task is using.
  *
  * <p>Thread-safe: one lock; no thread spills, evicts or allocates under it. Released memory wakes waiting tasks. Were
  * all N tasks waiting, each would hold less than 1/(2N) of what storage leaves, so more than half of that would be
@@ -45,6 +45,9 @@ public final class MemoryManager {
     private volatile StorageEvictor evictor = StorageEvictor.NONE;
 
     /** Set once, before tasks run. */
+    private volatile StorageEvictor broadcastEvictor = StorageEvictor.NONE;
+
+    /** Set once, before tasks run. */
     private volatile Function<TaskAttemptId, MemoryLender> lenders = task -> MemoryLender.NONE;
 
     /** Memory on the heap for execution only. */
@@ -61,6 +64,11 @@ public final class MemoryManager {
     /** Sets the evictor that execution uses to reclaim memory that storage borrowed. */
     public void evictBy(StorageEvictor storage) {
         evictor = storage;
+    }
+
+    /** Sets the evictor of broadcast values, which runs before any cached block is evicted, whoever needs the memory. */
+    public void evictBroadcastsBy(StorageEvictor broadcasts) {
+        broadcastEvictor = broadcasts;
     }
 
     /** Sets where each task borrows heap memory when the pool grants no more. */
@@ -124,7 +132,7 @@ public final class MemoryManager {
                 pool.claim(toEvict);
             }
             try {
-                evictable = evictor.evict(mode, toEvict) > 0;
+                evictable = evict(mode, toEvict, evictor) > 0;
             } finally {
                 unclaim(mode, toEvict);
             }
@@ -154,13 +162,19 @@ public final class MemoryManager {
                 pool.claim(toEvict);
             }
             try {
-                if (evictor.evict(mode, toEvict) <= 0) {
+                if (evict(mode, toEvict, evictor) <= 0) {
                     return false;
                 }
             } finally {
                 unclaim(mode, toEvict);
             }
         }
+    }
+
+    /** Returns the bytes freed. Broadcast values go first: most belong to finished jobs, and the driver still has them. */
+    private long evict(MemoryMode mode, long bytes, StorageEvictor blocks) {
+        long freed = broadcastEvictor.evict(mode, bytes);
+        return freed >= bytes ? freed : freed + blocks.evict(mode, bytes - freed);
     }
 
     /** Returns the bytes that storage must release for the task to get its share. */
@@ -276,7 +290,7 @@ public final class MemoryManager {
                     return false;
                 }
             }
-            if (storage.evict(mode, toEvict) <= 0) {
+            if (evict(mode, toEvict, storage) <= 0) {
                 return false;
             }
         }

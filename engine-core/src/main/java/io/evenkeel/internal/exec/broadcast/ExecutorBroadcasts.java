@@ -9,16 +9,17 @@ import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.StorageEvictor;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One executor's copies of broadcast values: each is fetched and decoded once, when the first task asks for it, while
- * other tasks wait for it. A copy takes storage memory, for which blocks of datasets give way; it is given back when the
- * copy was dropped and no task that has it runs any more.
+ * other tasks wait for it. A copy takes storage memory, which is released once the copy is dropped and no running task
+ * uses it. Copies of finished jobs are only dropped when the driver's garbage collector finds their plans, so any copy
+ * that no task is using can be evicted, and is fetched again on its next use.
  *
  * <p>Thread-safe: one lock for the map, one for each copy while it is fetched. Under the map's lock nobody fetches or waits.
  */
@@ -30,8 +31,9 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     private final StorageEvictor evictor;
     private final ObjectSizes sizes = new ObjectSizes();
 
+    /** In order of access. */
     @GuardedBy("this")
-    private final Map<BroadcastId, Copy> copies = new LinkedHashMap<>();
+    private final Map<BroadcastId, Copy> copies = new LinkedHashMap<>(16, 0.75f, true);
 
     /** A value here, or on its way. Its counts are guarded by the lock of the map, the value by its own. */
     static final class Copy {
@@ -53,9 +55,9 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     }
 
     /**
-     * Makes an executor's side.
+     * Creates the copies of one executor and registers them for eviction.
      *
-     * @param evictor makes room where storage memory is short
+     * @param evictor evicts cached blocks when storage memory is short
      */
     public ExecutorBroadcasts(
             BroadcastSource source, CodecRegistry codecs, MemoryManager memory, StorageEvictor evictor) {
@@ -63,6 +65,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         this.codecs = codecs;
         this.memory = memory;
         this.evictor = evictor;
+        memory.evictBroadcastsBy(this::evict);
     }
 
     /** What one task uses; it is closed when the task has ended. */
@@ -115,7 +118,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         } else {
             bytes = sizes.of(value);
         }
-        if (!reserve(bytes)) {
+        if (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     "the broadcast of " + createdAt + " takes about " + bytes
@@ -129,26 +132,27 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         return value;
     }
 
-    /**
-     * Reserves storage memory, if necessary that of copies that no task uses, which can be fetched again. Those of finished
-     * jobs remain until the driver's garbage collector finds their plans.
-     */
-    private boolean reserve(long bytes) {
-        while (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
-            Optional<BroadcastId> unused = oldestUnused();
-            if (unused.isEmpty()) {
-                return false;
-            }
-            drop(unused.get());
+    /** Drops copies that no task is using, least recently used first, and returns the bytes freed. */
+    private long evict(MemoryMode mode, long wantedBytes) {
+        if (mode != MemoryMode.ON_HEAP) {
+            return 0;
         }
-        return true;
-    }
-
-    private synchronized Optional<BroadcastId> oldestUnused() {
-        return copies.entrySet().stream()
-                .filter(copy -> copy.getValue().users == 0)
-                .map(Map.Entry::getKey)
-                .findFirst();
+        long freed = 0;
+        synchronized (this) {
+            Iterator<Copy> oldestFirst = copies.values().iterator();
+            while (freed < wantedBytes && oldestFirst.hasNext()) {
+                Copy copy = oldestFirst.next();
+                if (copy.users == 0) {
+                    oldestFirst.remove();
+                    copy.dropped = true;
+                    freed += bytesToGiveBack(copy);
+                }
+            }
+        }
+        if (freed > 0) {
+            memory.releaseStorage(mode, freed, false);
+        }
+        return freed;
     }
 
     /** Ends a use. */

@@ -7,11 +7,14 @@ import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.memory.MemoryLayout;
 import io.evenkeel.internal.memory.MemoryMode;
+import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.CustomAccumulator;
 import io.evenkeel.stats.DoubleAccumulator;
+import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Values that tasks read, and values that tasks add to. */
 @Timeout(120)
 class BroadcastTest {
+
+    private static final ExecutorSize ONE_SLOT = new ExecutorSize(1, 1, ByteSize.ofMib(64));
 
     @TempDir
     private Path directory;
@@ -226,8 +231,7 @@ class BroadcastTest {
 
     @Test
     void blocksGiveWayToItAndWithoutRoomItIsRefused() {
-        ExecutorSize small = new ExecutorSize(1, 1, ByteSize.ofMib(64));
-        try (TestCluster cluster = TestCluster.of(small, directory, "evenkeel.memory.fraction", "0.1")) {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.1")) {
             Dataset<String> kept = cluster.session()
                     .range(0, 2000)
                     .map(row -> "x".repeat(1000) + row)
@@ -257,6 +261,60 @@ class BroadcastTest {
                             .count())
                     .isInstanceOf(EngineException.class)
                     .hasMessageContaining("there is no storage memory");
+        }
+    }
+
+    /** Broadcasts and reads values until their copies leave at most 1 KB of memory free; returns the handles. */
+    private static List<Broadcast<byte[]>> fillStorage(TestCluster cluster) {
+        List<Broadcast<byte[]>> values = new ArrayList<>();
+        MemorySettings settings = MemorySettings.from(cluster.session().configuration());
+        long managed = MemoryLayout.of(ONE_SLOT.heap(), settings).pool().managed();
+        long free = managed;
+        while (free > 1024) {
+            Broadcast<byte[]> value = cluster.session().broadcast(new byte[(int) (free * 3 / 4)]);
+            values.add(value);
+            assertThat(lengthInTask(cluster, value)).isEqualTo(value.value().length);
+            free = managed - held(cluster);
+        }
+        assertThat(copies(cluster)).isEqualTo(values.size());
+        return values;
+    }
+
+    private static int lengthInTask(TestCluster cluster, Broadcast<byte[]> value) {
+        return cluster.session().range(0, 1).map(n -> value.value().length).first();
+    }
+
+    @Test
+    void unusedCopiesAreEvictedForTasks() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory)) {
+            List<Broadcast<byte[]>> values = fillStorage(cluster);
+            assertThat(cluster.session().range(0, 1000).repartition(4).count()).isEqualTo(1000);
+            assertThat(copies(cluster)).isLessThan(values.size());
+            for (Broadcast<byte[]> value : values) {
+                assertThat(lengthInTask(cluster, value)).isEqualTo(value.value().length);
+            }
+        }
+    }
+
+    @Test
+    void unusedCopiesAreEvictedForCachedBlocksAndBeforeThem() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory)) {
+            List<Broadcast<byte[]>> values = fillStorage(cluster);
+            LongAccumulator computed = cluster.session().longAccumulator("computed");
+            Dataset<Long> cached = cluster.session()
+                    .range(0, 1000)
+                    .map(row -> {
+                        computed.add(1);
+                        return row;
+                    })
+                    .persist(StorageLevel.MEMORY_ONLY);
+            assertThat(cached.count()).isEqualTo(1000);
+            for (Broadcast<byte[]> value : values) {
+                assertThat(lengthInTask(cluster, value)).isEqualTo(value.value().length);
+            }
+            assertThat(cached.count()).isEqualTo(1000);
+            assertThat(computed.value()).isEqualTo(1000);
+            assertThat(cluster.evictions()).isZero();
         }
     }
 
