@@ -16,7 +16,8 @@ import java.util.function.Function;
  * Before it waits, blocks that borrowed execution's memory are evicted, down to the storage region. Storage: a block
  * gets what is free, after the least recently used blocks were evicted; it never takes from execution, nor the
  * {@link PoolLayout#executionReserve reserve}. Only a task that would fail otherwise
- * {@link #acquireAsLastResort gets more}. Every eviction starts with the broadcast values that no task is using.
+ * {@link #acquireAsLastResort gets more}. Every eviction starts with the broadcast values that no task is using; the
+ * storage region does not protect those.
  *
  * <p>Thread-safe: one lock; no thread spills, evicts or allocates under it. Released memory wakes waiting tasks. Were
  * all N tasks waiting, each would hold less than 1/(2N) of what storage leaves, so more than half of that would be
@@ -111,6 +112,10 @@ public final class MemoryManager {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes must not be negative: " + bytes);
         }
+        long shortfall = shortfall(task, mode, bytes);
+        if (shortfall > 0) {
+            broadcastEvictor.evict(mode, shortfall);
+        }
         boolean evictable = true;
         while (true) {
             long toEvict;
@@ -169,6 +174,17 @@ public final class MemoryManager {
                 unclaim(mode, toEvict);
             }
         }
+    }
+
+    /** Returns how much storage would have to release for a request to be granted whole, ignoring the storage region. */
+    private synchronized long shortfall(TaskAttemptId task, MemoryMode mode, long bytes) {
+        MemoryPool pool = pool(mode);
+        if (!pool.layout().soft()) {
+            return 0;
+        }
+        long wanted = Math.min(bytes, pool.layout().managed());
+        long shares = (pool.heldBy(task) + wanted) * tasks.size();
+        return Math.min(pool.storageHeld(), Math.max(shares - pool.executionNow(), wanted - pool.executionFree()));
     }
 
     /** Returns the bytes freed. Broadcast values go first: most belong to finished jobs, and the driver still has them. */

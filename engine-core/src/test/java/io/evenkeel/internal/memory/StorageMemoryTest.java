@@ -115,6 +115,20 @@ final class StorageMemoryTest {
     }
 
     @Test
+    void theStorageRegionDoesNotProtectUnusedBroadcastValues() throws IOException {
+        manager.evictBroadcastsBy(giving(1000));
+        manager.acquireStorage(HEAP, 500, false, StorageEvictor.NONE);
+        TaskMemory task = manager.forTask(TaskMemoryTest.task(0));
+        manager.forTask(TaskMemoryTest.task(1));
+        assertThat(task.acquire(250, consumer(HEAP))).isEqualTo(250);
+        assertThat(asked).isEmpty();
+        assertThat(task.acquire(100, consumer(HEAP))).isEqualTo(100);
+        assertThat(asked).as("what raises the share of two tasks to 350").containsExactly(200L);
+        assertThat(task.acquire(Long.MAX_VALUE, consumer(HEAP))).isEqualTo(150);
+        assertThat(manager.storageHeld(HEAP)).isZero();
+    }
+
+    @Test
     void blocksBeingReadAreWaitedForByNobody() throws Exception {
         manager.evictBy(giving(0));
         manager.acquireStorage(HEAP, 950, false, StorageEvictor.NONE);
