@@ -151,6 +151,7 @@ public final class MemoryManager {
      * @return false if that is still not enough; nothing is acquired then
      */
     boolean acquireAsLastResort(TaskAttemptId task, MemoryMode mode, long bytes) {
+        boolean evictable = true;
         while (true) {
             long toEvict;
             synchronized (this) {
@@ -161,15 +162,13 @@ public final class MemoryManager {
                     pool.raiseShare(task);
                     return true;
                 }
-                if (!pool.layout().soft() || toEvict > pool.storageHeld()) {
+                if (!evictable || !pool.layout().soft() || toEvict > pool.storageHeld()) {
                     return false;
                 }
                 pool.claim(toEvict);
             }
             try {
-                if (evict(mode, toEvict, evictor) <= 0) {
-                    return false;
-                }
+                evictable = evict(mode, toEvict, evictor) > 0; // if not, another thread may have evicted enough
             } finally {
                 unclaim(mode, toEvict);
             }
@@ -341,6 +340,12 @@ public final class MemoryManager {
     /** Returns the most that storage could hold now, if it evicted everything else. */
     public synchronized long storageMost(MemoryMode mode) {
         return pool(mode).storageMost();
+    }
+
+    /** Returns the most that storage could hold if tasks held nothing. */
+    public long storageCapacity(MemoryMode mode) {
+        PoolLayout layout = pool(mode).layout();
+        return layout.soft() ? layout.managed() : layout.storage();
     }
 
     /** Returns the bytes held by all tasks, of both kinds. */

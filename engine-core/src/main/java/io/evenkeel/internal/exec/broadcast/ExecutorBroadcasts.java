@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * uses it. Copies of finished jobs are only dropped when the driver's garbage collector finds their plans, so any copy
  * that no task is using can be evicted, and is fetched again on its next use.
  *
+ * <p>Running tasks may hold the memory that a copy needs, for example a sort that is returning its rows. The copy then
+ * stays on the heap without a reservation, and only until its last task ends.
+ *
  * <p>Thread-safe: one lock for the map, one for each copy while it is fetched. Under the map's lock nobody fetches or waits.
  */
 public final class ExecutorBroadcasts implements AutoCloseable {
@@ -40,6 +43,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
 
         private int users;
         private boolean dropped;
+        private boolean isUnreserved;
         private long heldBytes;
 
         @GuardedBy("this")
@@ -118,7 +122,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         } else {
             bytes = sizes.of(value);
         }
-        if (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
+        if (bytes > memory.storageCapacity(MemoryMode.ON_HEAP)) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     "the broadcast of " + createdAt + " takes about " + bytes
@@ -126,8 +130,10 @@ public final class ExecutorBroadcasts implements AutoCloseable {
                             + " (--driver-memory), raise evenkeel.memory.fraction, or make the value a dataset and join"
                             + " it");
         }
+        boolean isReserved = memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor);
         synchronized (this) {
-            copy.heldBytes = bytes;
+            copy.heldBytes = isReserved ? bytes : 0;
+            copy.isUnreserved = !isReserved;
         }
         return value;
     }
@@ -160,6 +166,9 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         long bytes;
         synchronized (this) {
             copy.users--;
+            if (copy.isUnreserved && copy.users == 0) {
+                copies.values().remove(copy);
+            }
             bytes = bytesToGiveBack(copy);
         }
         memory.releaseStorage(MemoryMode.ON_HEAP, bytes, false);

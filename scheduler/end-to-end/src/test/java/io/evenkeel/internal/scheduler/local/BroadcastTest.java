@@ -267,8 +267,7 @@ class BroadcastTest {
     /** Broadcasts and reads values until their copies leave at most 1 KB of memory free; returns the handles. */
     private static List<Broadcast<byte[]>> fillStorage(TestCluster cluster) {
         List<Broadcast<byte[]>> values = new ArrayList<>();
-        MemorySettings settings = MemorySettings.from(cluster.session().configuration());
-        long managed = MemoryLayout.of(ONE_SLOT.heap(), settings).pool().managed();
+        long managed = managedBytes(cluster);
         long free = managed;
         while (free > 1024) {
             Broadcast<byte[]> value = cluster.session().broadcast(new byte[(int) (free * 3 / 4)]);
@@ -278,6 +277,11 @@ class BroadcastTest {
         }
         assertThat(copies(cluster)).isEqualTo(values.size());
         return values;
+    }
+
+    private static long managedBytes(TestCluster cluster) {
+        MemorySettings settings = MemorySettings.from(cluster.session().configuration());
+        return MemoryLayout.of(ONE_SLOT.heap(), settings).pool().managed();
     }
 
     private static int lengthInTask(TestCluster cluster, Broadcast<byte[]> value) {
@@ -315,6 +319,30 @@ class BroadcastTest {
             assertThat(cached.count()).isEqualTo(1000);
             assertThat(computed.value()).isEqualTo(1000);
             assertThat(cluster.evictions()).isZero();
+        }
+    }
+
+    /** The sort holds most of the memory when it returns its first row, at least for some of these sizes. */
+    @Test
+    void aTaskReadsItAfterItsSortHasTakenTheMemory() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.25")) {
+            int length = (int) (managedBytes(cluster) * 0.8);
+            Broadcast<byte[]> value = cluster.session().broadcast(new byte[length]);
+            List<Long> copiesAfterwards = new ArrayList<>();
+            for (int rows = 1000; rows <= 9000; rows += 2000) {
+                assertThat(lengthInTask(cluster, value)).isEqualTo(length);
+                long sum = cluster.session()
+                        .range(0, rows)
+                        .map(row -> row + "x".repeat(1000))
+                        .sortBy(row -> row)
+                        .withPartitions(1)
+                        .map(row -> (long) value.value().length)
+                        .fold(0L, Long::sum);
+                assertThat(sum).isEqualTo((long) rows * length);
+                assertThat(held(cluster) > 0).isEqualTo(copies(cluster) > 0);
+                copiesAfterwards.add(copies(cluster));
+            }
+            assertThat(copiesAfterwards).as("a copy without storage memory").contains(0L);
         }
     }
 
