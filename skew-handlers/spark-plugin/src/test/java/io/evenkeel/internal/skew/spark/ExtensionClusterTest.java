@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.skew.spark.program.ExecutorKiller;
 import io.evenkeel.internal.skew.spark.program.SkewedQueries;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,9 +88,10 @@ class ExtensionClusterTest {
         return flags;
     }
 
-    private static List<String> withJob(List<String> flags, String output) {
+    private static List<String> withJob(List<String> flags, String output) throws URISyntaxException {
+        URL job = Objects.requireNonNull(ExtensionClusterTest.class.getResource("/skewed_job.py"));
         List<String> all = new ArrayList<>(flags);
-        all.add(Path.of("src/test/resources/skewed_job.py").toAbsolutePath().toString());
+        all.add(Path.of(job.toURI()).toString());
         all.add(output);
         return all;
     }
