@@ -30,6 +30,13 @@ public final class MemoryManager {
     /** How often storage tries again when others have acquired the memory that it evicted. */
     private static final int STORAGE_TRIES = 8;
 
+    /** What a request for execution memory evicts next. */
+    private enum Evictable {
+        BROADCASTS,
+        BLOCKS,
+        NOTHING
+    }
+
     private final MemoryPool onHeap;
     private final MemoryPool offHeap;
     private final DirectMemory direct;
@@ -112,16 +119,16 @@ public final class MemoryManager {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes must not be negative: " + bytes);
         }
-        long shortfall = shortfall(task, mode, bytes);
-        if (shortfall > 0) {
-            broadcastEvictor.evict(mode, shortfall);
-        }
-        boolean evictable = true;
+        Evictable next = Evictable.BROADCASTS;
         while (true) {
             long toEvict;
             synchronized (this) {
                 MemoryPool pool = pool(mode);
-                toEvict = evictable ? missing(pool, task, bytes) : 0;
+                toEvict = switch (next) {
+                    case BROADCASTS -> shortfall(pool, task, bytes);
+                    case BLOCKS -> missing(pool, task, bytes);
+                    case NOTHING -> 0;
+                };
                 if (toEvict == 0) {
                     long granted = grant(pool, task, bytes);
                     if (granted >= 0) {
@@ -131,13 +138,18 @@ public final class MemoryManager {
                         return grantWhatThereIs(pool, task, bytes);
                     }
                     waitForRelease(task);
-                    evictable = true;
+                    next = Evictable.BROADCASTS;
                     continue;
                 }
                 pool.claim(toEvict);
             }
             try {
-                evictable = evict(mode, toEvict, evictor) > 0;
+                if (next == Evictable.BROADCASTS) {
+                    broadcastEvictor.evict(mode, toEvict);
+                    next = Evictable.BLOCKS;
+                } else if (evictor.evict(mode, toEvict) <= 0) {
+                    next = Evictable.NOTHING;
+                }
             } finally {
                 unclaim(mode, toEvict);
             }
@@ -175,15 +187,19 @@ public final class MemoryManager {
         }
     }
 
-    /** Returns how much storage would have to release for a request to be granted whole, ignoring the storage region. */
-    private synchronized long shortfall(TaskAttemptId task, MemoryMode mode, long bytes) {
-        MemoryPool pool = pool(mode);
+    /**
+     * Returns how much storage would have to release for a request to be granted whole, ignoring the storage region.
+     * This is never less than {@link #missing}.
+     */
+    @GuardedBy("this")
+    private long shortfall(MemoryPool pool, TaskAttemptId task, long bytes) {
         if (!pool.layout().soft()) {
             return 0;
         }
         long wanted = Math.min(bytes, pool.layout().managed());
         long shares = (pool.heldBy(task) + wanted) * tasks.size();
-        return Math.min(pool.storageHeld(), Math.max(shares - pool.executionNow(), wanted - pool.executionFree()));
+        long lacking = Math.max(shares - pool.executionNow(), wanted - pool.executionFree());
+        return Math.min(pool.storageHeld(), Math.max(0, lacking));
     }
 
     /** Returns the bytes freed. Broadcast values go first: most belong to finished jobs, and the driver still has them. */

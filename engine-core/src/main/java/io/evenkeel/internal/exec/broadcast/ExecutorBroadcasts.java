@@ -9,7 +9,6 @@ import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.StorageEvictor;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +40,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     /** A value here, or on its way. Its counts are guarded by the lock of the map, the value by its own. */
     static final class Copy {
 
+        private final BroadcastId id;
         private int users;
         private boolean dropped;
         private boolean isUnreserved;
@@ -51,6 +51,10 @@ public final class ExecutorBroadcasts implements AutoCloseable {
 
         @GuardedBy("this")
         private @Nullable Object value;
+
+        private Copy(BroadcastId id) {
+            this.id = id;
+        }
 
         @Nullable
         synchronized Object value() {
@@ -81,14 +85,14 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     Copy acquire(BroadcastId id, String createdAt) {
         Copy copy;
         synchronized (this) {
-            copy = copies.computeIfAbsent(id, unknown -> new Copy());
+            copy = copies.computeIfAbsent(id, Copy::new);
             copy.users++;
         }
         try {
             makeReady(copy, id, createdAt);
             return copy;
         } catch (Throwable e) {
-            drop(id, copy);
+            releaseStorage(remove(copy));
             release(copy);
             throw e;
         }
@@ -145,37 +149,43 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
         long freed = 0;
         synchronized (this) {
-            Iterator<Copy> oldestFirst = copies.values().iterator();
-            while (freed < wantedBytes && oldestFirst.hasNext()) {
-                Copy copy = oldestFirst.next();
-                if (copy.users == 0) {
-                    oldestFirst.remove();
-                    copy.dropped = true;
-                    freed += bytesToGiveBack(copy);
+            for (Copy copy : List.copyOf(copies.values())) {
+                if (freed < wantedBytes && copy.users == 0) {
+                    freed += remove(copy);
                 }
             }
         }
-        if (freed > 0) {
-            memory.releaseStorage(mode, freed, false);
-        }
+        releaseStorage(freed);
         return freed;
     }
 
     /** Ends a use. */
     void release(Copy copy) {
-        long bytes;
+        long freed;
         synchronized (this) {
             copy.users--;
-            if (copy.isUnreserved && copy.users == 0) {
-                copies.values().remove(copy);
-            }
-            bytes = bytesToGiveBack(copy);
+            freed = copy.users == 0 && (copy.dropped || copy.isUnreserved) ? remove(copy) : 0;
         }
-        memory.releaseStorage(MemoryMode.ON_HEAP, bytes, false);
+        releaseStorage(freed);
     }
 
-    private synchronized long bytesToGiveBack(Copy copy) {
-        if (!copy.dropped || copy.users > 0) {
+    /** Drops the copy of a value. */
+    public void drop(BroadcastId id) {
+        long freed;
+        synchronized (this) {
+            Copy copy = copies.get(id);
+            freed = copy == null ? 0 : remove(copy);
+        }
+        releaseStorage(freed);
+    }
+
+    /** Removes a copy from the map, and returns the bytes to release: none while a task uses it. Idempotent. */
+    private synchronized long remove(Copy copy) {
+        if (!copy.dropped) {
+            copy.dropped = true;
+            copies.remove(copy.id);
+        }
+        if (copy.users > 0) {
             return 0;
         }
         long bytes = copy.heldBytes;
@@ -183,25 +193,10 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         return bytes;
     }
 
-    /** Drops the copy of a value. */
-    public void drop(BroadcastId id) {
-        Copy copy;
-        synchronized (this) {
-            copy = copies.get(id);
+    private void releaseStorage(long bytes) {
+        if (bytes > 0) {
+            memory.releaseStorage(MemoryMode.ON_HEAP, bytes, false);
         }
-        if (copy != null) {
-            drop(id, copy);
-        }
-    }
-
-    private void drop(BroadcastId id, Copy copy) {
-        long bytes;
-        synchronized (this) {
-            copies.remove(id, copy);
-            copy.dropped = true;
-            bytes = bytesToGiveBack(copy);
-        }
-        memory.releaseStorage(MemoryMode.ON_HEAP, bytes, false);
     }
 
     /** How many values are here. */
