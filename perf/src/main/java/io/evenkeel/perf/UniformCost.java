@@ -6,6 +6,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.format.file.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.perf.stats.PairedRatio;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
@@ -144,24 +144,18 @@ public final class UniformCost {
             extra = Math.max(
                     extra, runPairs(job, rows, files, from, Math.min(pairs, from + PAIRS_PER_SESSION), seconds));
         }
-        double[] ratios = IntStream.range(0, pairs)
-                .mapToDouble(pair -> seconds[1][pair] / seconds[0][pair])
-                .sorted()
-                .toArray();
-        int outside = Math.max(0, (int) (pairs / 2.0 - Math.sqrt(pairs))); // the ranks of a sign test
+        PairedRatio ratio = PairedRatio.of(seconds[1], seconds[0]);
         System.out.printf(
                 Locale.ROOT,
-                "%-6s %,d rows, %d pairs: %.3f CPU s without, %.3f with, ratio %.3f (%.3f to %.3f), %d extra jobs or stages%n",
+                "%-6s %,d rows, %d pairs: %.3f CPU s without, %.3f with, ratio %s, %d extra jobs or stages%n",
                 job.name(),
                 rows,
                 pairs,
                 MEDIAN.evaluate(seconds[0]),
                 MEDIAN.evaluate(seconds[1]),
-                MEDIAN.evaluate(ratios),
-                ratios[outside],
-                ratios[pairs - 1 - outside],
+                ratio,
                 extra);
-        return MEDIAN.evaluate(ratios) <= MOST && extra == 0;
+        return ratio.median() <= MOST && extra == 0;
     }
 
     private static EngineSession session(boolean mitigates, AtomicInteger started) {

@@ -27,16 +27,18 @@ public final class SkewTable {
     /**
      * Prints the table, and returns whether all results were right.
      *
-     * @param arguments {@code --rows N}, {@code --cores A,B}, {@code --wall} for {@link WallTimes}, and parts of the names of the shapes to run
+     * @param arguments {@code --rows N}, {@code --cores A,B}, {@code --wall} and {@code --pairs N} for {@link WallTimes}, and parts of the names of the shapes to run
      * @throws IllegalArgumentException if the arguments are wrong
      */
     public static boolean print(List<String> arguments, PrintStream out) throws IOException {
         AtomicInteger rows = new AtomicInteger(2_000_000);
         List<Integer> cores = new ArrayList<>(List.of(64, 1000));
+        AtomicInteger pairs = new AtomicInteger(8);
         AtomicBoolean isWall = new AtomicBoolean();
         List<String> names = new ArgumentParser()
                 .flag(() -> isWall.set(true), "--wall")
                 .option(value -> rows.set(number("--rows", value, 1_000)), "--rows")
+                .option(value -> pairs.set(number("--pairs", value, 2)), "--pairs")
                 .option(
                         value -> {
                             cores.clear();
@@ -52,7 +54,7 @@ public final class SkewTable {
         try {
             SkewedData data = new SkewedData(rows.get());
             return isWall.get()
-                    ? new WallTimes(data, directory, out).print(names)
+                    ? new WallTimes(data, pairs.get(), directory, out).print(names)
                     : print(data, cores, names, directory, out);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {

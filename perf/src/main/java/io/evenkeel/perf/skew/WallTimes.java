@@ -2,6 +2,7 @@ package io.evenkeel.perf.skew;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.perf.stats.PairedRatio;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,12 +13,12 @@ import org.apache.commons.math3.stat.StatUtils;
 /**
  * {@code perf skew --wall}: times the shapes that have a serial part in pairs of runs, with and without skew mitigation. The
  * two runs of a pair take turns at going first, and each pair has another hot key. Confined to one thread.
+ *
+ * @param pairs how many pairs are counted, at least two
  */
-record WallTimes(SkewedData data, Path directory, PrintStream out) {
+record WallTimes(SkewedData data, int pairs, Path directory, PrintStream out) {
 
-    private static final int PAIRS = 8;
-
-    /** The pairs before them, which are not counted and do not wait. */
+    /** The first pairs, which are not counted and do not wait. */
     private static final int WARM_UP = 2;
 
     /** What the function does with a value, and on how many slots. */
@@ -56,8 +57,8 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
     /** Prints the jobs with one of these parts in their name or that of their form, or all. Returns whether all results were right. */
     boolean print(List<String> names) {
         out.printf(
-                "%-16s%-10s%6s%10s%10s%8s%16s%n",
-                "shape", "function", "slots", "off, ms", "on, ms", "ratio", "on is faster");
+                "%-16s%-10s%6s%10s%10s%26s%16s%n",
+                "shape", "function", "slots", "off, ms", "on, ms", "ratio (95 % interval)", "on is faster");
         boolean allRight = true;
         for (Form form : FORMS) {
             try (EngineSession off = SkewTable.withoutMitigation(SkewTable.session(form.slots()))
@@ -74,9 +75,9 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
     }
 
     private boolean measure(String shape, Form form, List<EngineSession> sessions) {
-        double[][] millis = new double[2][PAIRS];
+        double[][] millis = new double[2][pairs];
         boolean isRight = true;
-        for (int pair = -WARM_UP; pair < PAIRS; pair++) {
+        for (int pair = -WARM_UP; pair < pairs; pair++) {
             long[] results = new long[2];
             Form run = pair < 0 && form.name().equals("waits") ? TRIVIAL : form;
             for (int turn = 0; turn < 2; turn++) {
@@ -88,21 +89,19 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
             }
             isRight &= results[0] == results[1];
         }
-        double off = StatUtils.mean(millis[0]);
-        double on = StatUtils.mean(millis[1]);
-        long faster = IntStream.range(0, PAIRS)
+        long faster = IntStream.range(0, pairs)
                 .filter(pair -> millis[1][pair] < millis[0][pair])
                 .count();
         out.printf(
                 Locale.ROOT,
-                "%-16s%-10s%6d%10.0f%10.0f%8.2f%16s%s%n",
+                "%-16s%-10s%6d%10.0f%10.0f%26s%16s%s%n",
                 shape,
                 form.name(),
                 form.slots(),
-                off,
-                on,
-                on / off,
-                faster + " of " + PAIRS,
+                StatUtils.percentile(millis[0], 50),
+                StatUtils.percentile(millis[1], 50),
+                PairedRatio.of(millis[1], millis[0]),
+                faster + " of " + pairs,
                 isRight ? "" : "  WRONG");
         out.flush();
         return isRight;

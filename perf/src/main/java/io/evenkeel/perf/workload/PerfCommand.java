@@ -28,10 +28,10 @@ public final class PerfCommand implements Command {
                perf compare WORKLOAD [options]   several runs in turn, medians and ratios
                perf report [--output FILE]       all recorded runs as a page (docs/performance.md)
                perf list                         the workloads and their variants
-                   perf skew --wall [--rows N] [NAME...]
-                                                     wall time of the shapes with a serial part, with and without mitigation
-                   perf skew [--rows N] [--cores A,B] [NAME...]
-                                                     efficiency of skewed job shapes on simulated cores (64,1000)
+               perf skew --wall [--rows N] [--pairs N] [NAME...]
+                                                 wall time of the shapes with a serial part, with and without mitigation
+               perf skew [--rows N] [--cores A,B] [NAME...]
+                                                 efficiency of skewed job shapes on simulated cores (64,1000)
 
           --variant NAME        of the workload's variants (the first), or all
           --engines A[,B]       evenkeel, spark-rdd, spark-sql, duckdb, streams, plain (evenkeel); evenkeel-processes

@@ -3,6 +3,7 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.perf.stats.PairedRatio;
 import io.evenkeel.perf.workload.TpchTables.Customer;
 import io.evenkeel.perf.workload.TpchTables.Lineitem;
 import io.evenkeel.perf.workload.TpchTables.Nation;
@@ -13,11 +14,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Prints the CPU time of the eight queries of {@link TpchQuestions}, which use keyed datasets, beside that of the same
@@ -44,7 +45,7 @@ public final class TpchComparison {
             long orders = Long.parseLong(arguments[1]);
             write(directory, orders, session);
             List<String> names = List.of(arguments).subList(3, arguments.length);
-            System.out.println("  job  keyed, ms  fields, ms  ratio");
+            System.out.println("  job  keyed, ms  fields, ms  ratio (95 % interval)");
             for (Forms job : jobs(session, directory)) {
                 if (names.isEmpty() || names.contains(job.name())) {
                     System.out.println(measure(job, Integer.parseInt(arguments[2])));
@@ -71,7 +72,6 @@ public final class TpchComparison {
     private static String measure(Forms job, int pairs) {
         double[] keyed = new double[pairs];
         double[] fields = new double[pairs];
-        double[] ratios = new double[pairs];
         for (int run = 0; run < WARM_UP_PAIRS; run++) {
             job.keyed().run();
             job.fields().run();
@@ -84,18 +84,14 @@ public final class TpchComparison {
                 fields[pair] = cpuMillis(job.fields());
                 keyed[pair] = cpuMillis(job.keyed());
             }
-            ratios[pair] = fields[pair] / keyed[pair];
         }
-        List.of(keyed, fields, ratios).forEach(Arrays::sort);
         return String.format(
                 Locale.ROOT,
-                "%5s  %9.0f  %10.0f  %5.2f (%.2f to %.2f)",
+                "%5s  %9.0f  %10.0f  %s",
                 job.name(),
-                keyed[pairs / 2],
-                fields[pairs / 2],
-                ratios[pairs / 2],
-                ratios[0],
-                ratios[pairs - 1]);
+                StatUtils.percentile(keyed, 50),
+                StatUtils.percentile(fields, 50),
+                PairedRatio.of(fields, keyed));
     }
 
     private static void write(Path directory, long orders, EngineSession session) {
