@@ -1,9 +1,9 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.Map;
@@ -93,7 +93,7 @@ public final class RowValues {
 
     /** Selects a range of rows. */
     public void takeAll(int from, int count) {
-        GroupByHash.ascend(from, count, positions);
+        Positions.ascend(from, count, positions);
         size = count;
     }
 

@@ -3,6 +3,7 @@ package io.evenkeel.internal.hash;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.SingleRow;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,7 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
         int[] groups = new int[Math.min(size(), rowsAtATime())];
         for (int first = 0; first < size(); first += groups.length) {
             int count = Math.min(groups.length, size() - first);
-            ascend(first, count, groups);
+            Positions.ascend(first, count, groups);
             keys(groups, count, keys);
             recoded.recode(keys);
             widened.addDistinct(recoded);
@@ -129,11 +130,4 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
      * published, any number of threads may each take a view and call {@code find} and {@code keys} on it.
      */
     public abstract GroupByHash view();
-
-    /** Fills the start of an array with {@code count} consecutive integers. */
-    public static void ascend(int first, int count, int[] into) {
-        for (int i = 0; i < count; i++) {
-            into[i] = first + i;
-        }
-    }
 }

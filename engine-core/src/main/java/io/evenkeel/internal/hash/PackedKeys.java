@@ -3,6 +3,7 @@ package io.evenkeel.internal.hash;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.HashSlots;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 
@@ -189,7 +190,7 @@ final class PackedKeys {
         Arrays.setAll(columns, column -> new Vector());
         for (size = 0; size < groups; ) {
             int count = Math.min(ids.length, groups - size);
-            GroupByHash.ascend(size, count, ids);
+            Positions.ascend(size, count, ids);
             for (int column = 0; column < columns.length; column++) {
                 before.unpack(keysBefore, ids, count, column, columns[column]);
             }

@@ -138,13 +138,10 @@ public final class Vector {
     /** Makes the vector constant if the first rows all have the same word. */
     public void settle(int rows) {
         preload();
-        long[] all = words;
-        for (int row = 1; row < (rows & mask); row++) {
-            if (all[row] != all[0]) {
-                return;
-            }
+        int count = rows & mask;
+        if (count <= 1 || (words[1] == words[0] && Arrays.equals(words, 0, count - 1, words, 1, count))) {
+            mask = 0;
         }
-        mask = 0;
     }
 
     /** Returns the dictionary of the ids, which is empty if the words are numbers. */
@@ -212,10 +209,12 @@ public final class Vector {
         long[] all = words;
         if (mask == 0) {
             Arrays.fill(into, 0, to - from, all[0]);
-            return;
-        }
-        for (int i = from; i < to; i++) {
-            into[i - from] = all[positions[i]];
+        } else if (Positions.areConsecutive(positions, from, to)) {
+            System.arraycopy(all, positions[from], into, 0, to - from);
+        } else {
+            for (int i = from; i < to; i++) {
+                into[i - from] = all[positions[i]];
+            }
         }
     }
 

@@ -2,8 +2,8 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.RowContainer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -70,7 +70,7 @@ final class GroupRows {
         while (copy.size < groups) {
             copy.append(get(copy.size, groups - copy.size));
         }
-        GroupByHash.ascend(0, groups, positions);
+        Positions.ascend(0, groups, positions);
         type = wanted;
         rows = copy.rows;
         size = copy.size;

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
+import io.evenkeel.internal.vector.Positions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -281,7 +282,7 @@ public final class GroupTable {
 
     private Batch keys(int first, int count) {
         Batch into = new Batch(Objects.requireNonNull(keys).rowType());
-        GroupByHash.ascend(first, count, groups);
+        Positions.ascend(first, count, groups);
         keys.keys(groups, count, into);
         return into;
     }

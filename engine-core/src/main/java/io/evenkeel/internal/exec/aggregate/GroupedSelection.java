@@ -9,10 +9,10 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowProjection;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.Positions;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntConsumer;
@@ -156,7 +156,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
             view = new BatchView(states.rowType(), true);
         }
-        GroupByHash.ascend(0, states.size(), winners);
+        Positions.ascend(0, states.size(), winners);
         int count = select(view.of(states), winners, groups, states.size(), row -> {});
         if (count > 0) {
             stored.put(states.picked(winners, count), targets);

@@ -6,6 +6,7 @@ import io.evenkeel.internal.sort.PointerSort;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Positions;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ final class HashGroups implements GroupCursor {
             if (count == 0) {
                 return null;
             }
-            GroupByHash.ascend(next[0], count, rows);
+            Positions.ascend(next[0], count, rows);
             values.take(rows, count, groups(count), pairs.values());
             table.keys(groups, count, pairs.keys());
             pairs.size(count);
@@ -95,7 +96,7 @@ final class HashGroups implements GroupCursor {
         sorted = memory.newLongs(2 * size);
         for (int first = 0; first < size; first += keys.size()) {
             int count = Math.min(table.rowsAtATime(), size - first);
-            GroupByHash.ascend(first, count, groups(count));
+            Positions.ascend(first, count, groups(count));
             table.keys(groups, count, keys);
             addToSorted(first, count, schema.hasher().of(keys));
         }

@@ -3,10 +3,10 @@ package io.evenkeel.internal.exec.group;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.exec.project.RowDecoder;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Positions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class HotKeyLists implements Closeable {
     int divert(int side, Batch pairs, long[] hashes, int[] rest) throws IOException {
         Batch keys = pairs.keys();
         int count = pairs.size();
-        GroupByHash.ascend(0, count, rest);
+        Positions.ascend(0, count, rest);
         for (HotKey hot : hotKeys) {
             int hotCount = 0;
             int restCount = 0;

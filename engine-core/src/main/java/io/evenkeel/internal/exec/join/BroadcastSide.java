@@ -9,13 +9,13 @@ import io.evenkeel.internal.exec.broadcast.BuiltOnExecutor;
 import io.evenkeel.internal.exec.exchange.WidenedSource;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.PairProjection;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.PairBatchBuilder;
+import io.evenkeel.internal.vector.Positions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
 
         private int serialize(Batch pairs) {
             int[] positions = new int[pairs.size()];
-            GroupByHash.ascend(0, positions.length, positions);
+            Positions.ascend(0, positions.length, positions);
             out.reset();
             serde.serialize(pairs, positions, 0, positions.length, out);
             blocks.add(new Block(

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.exec.join;
 
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Positions;
 
 /**
  * Gathers the output batches of a shuffled join: {@code (key, (left value, right value))}, or left pairs for a semi or anti join.
@@ -20,7 +20,7 @@ final class JoinOutput {
                 emitsPairs
                         ? RowType.pair(left.parts().get(0), RowType.pair(nullableValue(left), nullableValue(right)))
                         : left);
-        GroupByHash.ascend(0, allPositions.length, allPositions);
+        Positions.ascend(0, allPositions.length, allPositions);
     }
 
     private static RowType nullableValue(RowType pairs) {

@@ -6,6 +6,7 @@ import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.CountingSort;
+import io.evenkeel.internal.vector.Positions;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ final class JoinTable {
         if (!isUnique()) {
             boolean wasUnique = groups.length == 0;
             groups = groups.length < size() ? Arrays.copyOf(groups, 2 * size()) : groups;
-            GroupByHash.ascend(0, wasUnique ? before : 0, groups);
+            Positions.ascend(0, wasUnique ? before : 0, groups);
             for (int row = 0; row < pairs.size(); row++) {
                 groups[before + row] = Math.max(added[row], ~added[row]);
             }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.vector.Positions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public final class RowFilter {
     /** Stores the positions of the rows in a range that pass, and returns their number. */
     public int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
         if (work == null || chosen == null) {
-            GroupByHash.ascend(rows.place(start), count, into);
+            Positions.ascend(rows.place(start), count, into);
             return count;
         }
         work.run(rows, start, count, chosen);
