@@ -103,8 +103,8 @@ final class SessionPlanContext implements PlanContext {
             KeyedDataset<Object, Object> left,
             KeyedDataset<Object, Object> right) {
         if (planned instanceof PipeNode pipe && pipe.operator() instanceof BroadcastJoinOperator<?, ?> probe) {
-            Operator<?, ?> conditional =
-                    new ConditionalBroadcastOperator(operator.type(), operator.match(), probe.side());
+            Operator<?, ?> conditional = new ConditionalBroadcastOperator(
+                    operator.type(), operator.match(), probe.side(), probe.buildBytes());
             return new PipeNode(session.newNode(), pipe.callSite(), pipe.input(), conditional, pipe.promise());
         }
         return Reductions.plan(

@@ -7,17 +7,21 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.join.BroadcastProbe;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.optimizer.Materializations.Lifetime;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -125,6 +129,15 @@ final class SessionSkewContext implements SkewRewriting {
             }
             return Optional.empty();
         }
+    }
+
+    @Override
+    public long buildBytesInStage(Dataset<?> rows) {
+        return PlanOrder.of(rows.node, node -> node instanceof ExchangeNode ? List.of() : node.inputs()).stream()
+                .mapToLong(node -> node instanceof PipeNode pipe && pipe.operator() instanceof BroadcastProbe probe
+                        ? probe.buildBytes()
+                        : 0)
+                .sum();
     }
 
     @Override

@@ -58,6 +58,9 @@ public interface SkewRewriting {
     /** Gives a value to all tasks; empty if it is too large to be broadcast. */
     <T> Optional<Broadcast<T>> broadcast(T value);
 
+    /** Returns the estimated size of the broadcast build sides that the tasks which compute a dataset hold. */
+    long buildBytesInStage(Dataset<?> rows);
+
     /** A counter with a name that tells what for. */
     LongAccumulator counter(String name);
 

@@ -310,7 +310,7 @@ public final class MemoryManager {
             long toEvict;
             synchronized (this) {
                 MemoryPool pool = pool(mode);
-                long reserve = unroll ? pool.unusedReserve() : 0;
+                long reserve = pool.unusedReserve();
                 long free = pool.storageFree() - reserve;
                 if (bytes == 0 || bytes <= free) {
                     pool.takeStorage(bytes, unroll);

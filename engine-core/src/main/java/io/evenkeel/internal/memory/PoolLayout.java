@@ -25,8 +25,8 @@ public record PoolLayout(long managed, long storage, long unroll, long execution
     }
 
     /**
-     * Returns the memory that cached blocks never borrow. A block cannot be evicted while a task builds or reads it, so
-     * without a reserve one large block would leave nothing for the shuffle writer of that same task.
+     * Returns the memory that storage never borrows. A cached block or a broadcast value cannot be evicted while a task
+     * uses it, so without a reserve a large one would leave nothing for the shuffle writer of that same task.
      */
     public long executionReserve() {
         return soft ? Math.min(execution / 2, MAX_EXECUTION_RESERVE) : 0;

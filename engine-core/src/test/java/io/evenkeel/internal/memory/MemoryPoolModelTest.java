@@ -121,10 +121,11 @@ final class MemoryPoolModelTest {
                     held.remove(task);
                 } else if (choice < 40) {
                     long bytes = random.nextInt(MANAGED / 3);
-                    boolean fits = bytes <= MANAGED - execution;
+                    long room = MANAGED - Math.max(execution, (MANAGED - REGION) / 2);
+                    boolean fits = bytes <= room;
                     assertThat(manager.acquireStorage(HEAP, bytes, false, grains))
                             .isEqualTo(fits);
-                    storage = fits ? Math.min(storage + bytes, MANAGED - execution) : storage;
+                    storage = fits ? Math.min(storage + bytes, room) : storage;
                 } else if (choice < 50) {
                     long bytes = random.nextInt((int) storage + 1);
                     manager.releaseStorage(HEAP, bytes, false);

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gives way to whom where stored blocks and tasks share memory. */
 final class StorageMemoryTest {
@@ -72,10 +74,13 @@ final class StorageMemoryTest {
         assertThat(manager.storageHeld(HEAP)).isEqualTo(100);
     }
 
-    @Test
-    void aBlockThatIsBeingBuiltLeavesTheReserveToTasks() throws IOException {
-        assertThat(manager.acquireStorage(HEAP, 751, true, StorageEvictor.NONE)).isFalse();
-        assertThat(manager.acquireStorage(HEAP, 750, true, StorageEvictor.NONE)).isTrue();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void storageLeavesTheReserveToTasks(boolean unroll) throws IOException {
+        assertThat(manager.acquireStorage(HEAP, 751, unroll, StorageEvictor.NONE))
+                .isFalse();
+        assertThat(manager.acquireStorage(HEAP, 750, unroll, StorageEvictor.NONE))
+                .isTrue();
         assertThat(manager.forTask(TaskMemoryTest.task(0)).acquire(1000, consumer(HEAP)))
                 .isEqualTo(250);
     }
@@ -104,11 +109,11 @@ final class StorageMemoryTest {
     void executionEvictsOnlyWhatItLacksAndOnlyDownToTheRegion() throws IOException {
         manager.evictBy(giving(1000));
         TaskMemory task = manager.forTask(TaskMemoryTest.task(0));
-        manager.acquireStorage(HEAP, 800, false, StorageEvictor.NONE);
+        manager.acquireStorage(HEAP, 750, false, StorageEvictor.NONE);
         assertThat(task.acquire(350, consumer(HEAP))).isEqualTo(350);
-        assertThat(asked).containsExactly(150L);
+        assertThat(asked).containsExactly(100L);
         assertThat(task.acquire(350, consumer(HEAP))).isEqualTo(150);
-        assertThat(asked).containsExactly(150L, 150L);
+        assertThat(asked).containsExactly(100L, 150L);
         assertThat(manager.storageHeld(HEAP)).isEqualTo(500);
         assertThat(task.acquire(1, consumer(HEAP))).isZero();
         assertThat(asked).hasSize(2);
@@ -131,13 +136,13 @@ final class StorageMemoryTest {
     @Test
     void blocksBeingReadAreWaitedForByNobody() throws Exception {
         manager.evictBy(giving(0));
-        manager.acquireStorage(HEAP, 950, false, StorageEvictor.NONE);
+        manager.acquireStorage(HEAP, 750, false, StorageEvictor.NONE);
         TaskMemory one = manager.forTask(TaskMemoryTest.task(0));
         TaskMemory two = manager.forTask(TaskMemoryTest.task(1));
-        assertThat(acquire(one)).as("what storage leaves").isEqualTo(50);
+        assertThat(acquire(one)).as("what storage leaves").isEqualTo(250);
         CompletableFuture<Long> second = CompletableFuture.supplyAsync(() -> acquire(two));
         one.close();
-        assertThat(second.get(20, TimeUnit.SECONDS)).isEqualTo(50);
+        assertThat(second.get(20, TimeUnit.SECONDS)).isEqualTo(250);
     }
 
     private static long acquire(TaskMemory task) {
@@ -152,7 +157,7 @@ final class StorageMemoryTest {
     void theTwoKindsOfMemoryDoNotHelpEachOtherOut() throws IOException {
         manager.evictBy(giving(1000));
         TaskMemory task = manager.forTask(TaskMemoryTest.task(0));
-        manager.acquireStorage(HEAP, 1000, false, StorageEvictor.NONE);
+        manager.acquireStorage(HEAP, 750, false, StorageEvictor.NONE);
         assertThat(task.acquire(500, consumer(MemoryMode.OFF_HEAP))).isEqualTo(400);
         assertThat(asked).isEmpty();
         assertThat(manager.acquireStorage(MemoryMode.OFF_HEAP, 1, false, giving(1000)))

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * that no task is using can be evicted, and is fetched again on its next use.
  *
  * <p>Running tasks may hold the memory that a copy needs, for example a sort that is returning its rows. The copy then
- * stays on the heap without a reservation, and only until its last task ends.
+ * stays on the heap without a reservation, and only until its last task ends. So does the build side of a join that is
+ * larger than all storage memory: the planner has limited it by the heap, and the join cannot be planned again.
  *
  * <p>Thread-safe: one lock for the map, one for each copy while it is fetched. Under the map's lock nobody fetches or waits.
  */
@@ -125,14 +126,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             bytes = built.bytes();
         } else {
             bytes = sizes.of(value);
-        }
-        if (bytes > memory.storageCapacity(MemoryMode.ON_HEAP)) {
-            throw new EngineException(
-                    ErrorCode.OUT_OF_MEMORY,
-                    "the broadcast of " + createdAt + " takes about " + bytes
-                            + " bytes, for which there is no storage memory: give the process more memory"
-                            + " (--driver-memory), raise evenkeel.memory.fraction, or make the value a dataset and join"
-                            + " it");
+            requireCapacity(bytes, createdAt);
         }
         boolean isReserved = memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor);
         synchronized (this) {
@@ -140,6 +134,17 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             copy.isUnreserved = !isReserved;
         }
         return value;
+    }
+
+    private void requireCapacity(long bytes, String createdAt) {
+        if (bytes > memory.storageCapacity(MemoryMode.ON_HEAP)) {
+            throw new EngineException(
+                    ErrorCode.OUT_OF_MEMORY,
+                    "the broadcast of " + createdAt + " takes about " + bytes
+                            + " bytes, for which there is no storage memory: give the executors more memory"
+                            + " (--executor-memory, or --driver-memory in local mode), or make the value a dataset and"
+                            + " join it");
+        }
     }
 
     /** Drops copies that no task is using, least recently used first, and returns the bytes freed. */

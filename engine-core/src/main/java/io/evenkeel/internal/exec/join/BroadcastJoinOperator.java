@@ -13,8 +13,8 @@ import io.evenkeel.record.Pair;
  *
  * @param side a broadcast of a {@link BroadcastSide}, which executors replace with its table
  */
-public record BroadcastJoinOperator<K, V>(JoinType type, boolean buildsLeft, Broadcast<Object> side)
-        implements Operator<Pair<K, V>, Pair<K, Object>> {
+public record BroadcastJoinOperator<K, V>(JoinType type, boolean buildsLeft, Broadcast<Object> side, long buildBytes)
+        implements Operator<Pair<K, V>, Pair<K, Object>>, BroadcastProbe {
 
     @Override
     public String name() {

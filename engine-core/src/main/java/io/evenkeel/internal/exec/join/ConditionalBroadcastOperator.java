@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param side a broadcast of a {@link BroadcastSide} with values, which executors replace with its table
  */
-public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broadcast<Object> side)
-        implements Operator<Pair<Object, Object>, Object> {
+public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broadcast<Object> side, long buildBytes)
+        implements Operator<Pair<Object, Object>, Object>, BroadcastProbe {
 
     @Override
     public String name() {

@@ -26,20 +26,26 @@ final class BroadcastJoin {
             KeyedDataset<K, ?> build,
             KeyedDataset<K, ?> probe,
             long limit) {
-        Optional<Broadcast<Object>> broadcast =
-                SmallSide.fetch(rewriting, type, build, limit).flatMap(rewriting::<Object>broadcast);
+        Optional<SmallSide.Fetched> fetched =
+                SmallSide.fetch(rewriting, type, build, limit, rewriting.buildBytesInStage(probe));
+        Optional<Broadcast<Object>> broadcast = fetched.flatMap(rows -> rewriting.<Object>broadcast(rows.side()));
         if (broadcast.isEmpty()) {
             LoggerFactory.getLogger(BroadcastJoin.class)
                     .info(
-                            "{}: the {} side takes more than {} bytes or evenkeel.broadcast.maxSize, or too much of the heap,"
-                                    + " and is not broadcast",
+                            "{}: the {} side takes more than {} bytes or evenkeel.broadcast.maxSize, or too much of the heap"
+                                    + " beside the other build sides of its stage, and is not broadcast",
                             rewriting.callSite(),
                             side,
                             limit);
             return Optional.empty();
         }
         rewriting.release(build);
-        return Optional.of(
-                rewriting.pipe(probe, new BroadcastJoinOperator<>(type, side == Side.LEFT, broadcast.get())));
+        return Optional.of(rewriting.pipe(
+                probe,
+                new BroadcastJoinOperator<>(
+                        type,
+                        side == Side.LEFT,
+                        broadcast.get(),
+                        fetched.orElseThrow().bytes())));
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Fetches a side of a join to the driver, if it is small. Stateless. */
 final class SmallSide {
 
-    /** The tasks of a JVM together may collect rows that would fill this fraction of its heap as objects. */
+    /** The build sides that one stage probes may together fill this fraction of a JVM's heap as objects. */
     private static final int HEAP_PER_GATHERED_BYTE = 6;
 
     private SmallSide() {}
@@ -31,19 +31,24 @@ final class SmallSide {
      */
     record Gathered(boolean isTooLarge, long bytes, long limit, List<BroadcastSide.Block> blocks) {}
 
+    /** The rows of a side, and their estimated size as objects. */
+    record Fetched(BroadcastSide side, long bytes) {}
+
     /**
      * Returns the rows of a side, in the order of partitions. Gives up, and retains nothing, as soon as they take more
      * than a limit as objects; so at no time a task holds more than the limit, and the driver no more than it and what
      * tasks that still run hold. Whatever the limit, it also gives up before the rows crowd the heap of the driver or
      * of an executor.
+     *
+     * @param otherBytes the size of the other build sides that the tasks of the join hold
      */
-    static <K, V> Optional<BroadcastSide> fetch(
-            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> side, long limit) {
+    static <K, V> Optional<Fetched> fetch(
+            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> side, long limit, long otherBytes) {
         Map<Integer, Gathered> parts = new TreeMap<>();
         AtomicLong bytes = new AtomicLong();
         AtomicBoolean isOver = new AtomicBoolean();
         int tasks = Math.max(1, Math.min(side.numPartitions(), rewriting.slots()));
-        PartitionAction<Pair<K, V>, Gathered> gathering = gathering(type, limit, heapLimit(), tasks);
+        PartitionAction<Pair<K, V>, Gathered> gathering = gathering(type, limit, heapLimit(), otherBytes, tasks);
         try {
             rewriting.run(side, gathering, "fetch a side to broadcast", (partition, gathered) -> {
                 if (isOver.get() || gathered.isTooLarge() || bytes.addAndGet(gathered.bytes()) > gathered.limit()) {
@@ -62,15 +67,15 @@ final class SmallSide {
         if (isOver.get()) {
             return Optional.empty();
         }
-        return Optional.of(new BroadcastSide(
-                type,
-                parts.values().stream().flatMap(part -> part.blocks().stream()).toList()));
+        List<BroadcastSide.Block> blocks =
+                parts.values().stream().flatMap(part -> part.blocks().stream()).toList();
+        return Optional.of(new Fetched(new BroadcastSide(type, blocks), bytes.get()));
     }
 
     private static <K, V> PartitionAction<Pair<K, V>, Gathered> gathering(
-            JoinType type, long limit, long driverLimit, int tasks) {
+            JoinType type, long limit, long driverLimit, long otherBytes, int tasks) {
         return (rows, context) -> {
-            long heapLimit = Math.min(driverLimit, heapLimit());
+            long heapLimit = Math.max(0, Math.min(driverLimit, heapLimit()) - otherBytes);
             long taskLimit = Math.min(limit, heapLimit / tasks);
             BroadcastCollector side = new BroadcastCollector(type, context.codecs(), taskLimit);
             rows.forEachRemaining(side);

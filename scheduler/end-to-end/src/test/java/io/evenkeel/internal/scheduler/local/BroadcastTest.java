@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.Skew;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.memory.MemoryLayout;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.memory.MemorySettings;
+import io.evenkeel.internal.memory.PoolLayout;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.CustomAccumulator;
@@ -264,24 +266,24 @@ class BroadcastTest {
         }
     }
 
-    /** Broadcasts and reads values until their copies leave at most 1 KB of memory free; returns the handles. */
+    /** Broadcasts and reads values until their copies leave storage at most 1 KB; returns the handles. */
     private static List<Broadcast<byte[]>> fillStorage(TestCluster cluster) {
         List<Broadcast<byte[]>> values = new ArrayList<>();
-        long managed = managedBytes(cluster);
-        long free = managed;
+        long most = pool(cluster).managed() - pool(cluster).executionReserve();
+        long free = most;
         while (free > 1024) {
             Broadcast<byte[]> value = cluster.session().broadcast(new byte[(int) (free * 3 / 4)]);
             values.add(value);
             assertThat(lengthInTask(cluster, value)).isEqualTo(value.value().length);
-            free = managed - held(cluster);
+            free = most - held(cluster);
         }
         assertThat(copies(cluster)).isEqualTo(values.size());
         return values;
     }
 
-    private static long managedBytes(TestCluster cluster) {
+    private static PoolLayout pool(TestCluster cluster) {
         MemorySettings settings = MemorySettings.from(cluster.session().configuration());
-        return MemoryLayout.of(ONE_SLOT.heap(), settings).pool().managed();
+        return MemoryLayout.of(ONE_SLOT.heap(), settings).pool();
     }
 
     private static int lengthInTask(TestCluster cluster, Broadcast<byte[]> value) {
@@ -292,7 +294,15 @@ class BroadcastTest {
     void unusedCopiesAreEvictedForTasks() {
         try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory)) {
             List<Broadcast<byte[]>> values = fillStorage(cluster);
-            assertThat(cluster.session().range(0, 1000).repartition(4).count()).isEqualTo(1000);
+            long rows = pool(cluster).managed() / 2000;
+            long sorted = cluster.session()
+                    .range(0, rows)
+                    .map(row -> row + "x".repeat(1000))
+                    .sortBy(row -> row)
+                    .withPartitions(1)
+                    .map(row -> 1L)
+                    .fold(0L, Long::sum);
+            assertThat(sorted).isEqualTo(rows);
             assertThat(copies(cluster)).isLessThan(values.size());
             for (Broadcast<byte[]> value : values) {
                 assertThat(lengthInTask(cluster, value)).isEqualTo(value.value().length);
@@ -326,7 +336,7 @@ class BroadcastTest {
     @Test
     void aTaskReadsItAfterItsSortHasTakenTheMemory() {
         try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.25")) {
-            int length = (int) (managedBytes(cluster) * 0.8);
+            int length = (int) (pool(cluster).managed() * 0.7);
             Broadcast<byte[]> value = cluster.session().broadcast(new byte[length]);
             List<Long> copiesAfterwards = new ArrayList<>();
             for (int rows = 1000; rows <= 9000; rows += 2000) {
@@ -343,6 +353,37 @@ class BroadcastTest {
                 copiesAfterwards.add(copies(cluster));
             }
             assertThat(copiesAfterwards).as("a copy without storage memory").contains(0L);
+        }
+    }
+
+    @Test
+    void aValueAsLargeAsThePoolLeavesMemoryForTheShuffleOfItsTask() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.25")) {
+            int length = (int) pool(cluster).managed() - 100;
+            Broadcast<byte[]> value = cluster.session().broadcast(new byte[length]);
+            long sum = cluster.session()
+                    .range(0, 1000)
+                    .map(row -> (long) value.value().length)
+                    .repartition(4)
+                    .fold(0L, Long::sum);
+            assertThat(sum).isEqualTo(1000L * length);
+        }
+    }
+
+    @Test
+    void aBuildSideMayBeLargerThanAllStorageMemory() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.1")) {
+            long rows = pool(cluster).managed() / 1000 + 1;
+            var names = cluster.session().range(0, rows).keyBy(row -> row).mapValues(row -> row + "x".repeat(1000));
+            Dataset<Long> matches = cluster.session()
+                    .range(0, 2 * rows)
+                    .keyBy(row -> row % rows)
+                    .withSkew(Skew.broadcast())
+                    .join(names)
+                    .map(row -> row.value().value().startsWith(row.key() + "x") ? 1L : 0L);
+            assertThat(matches.explain()).contains("right side broadcast");
+            assertThat(matches.fold(0L, Long::sum)).isEqualTo(2 * rows);
+            assertThat(copies(cluster)).isZero();
         }
     }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.Skew;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.stats.LongAccumulator;
@@ -136,6 +138,26 @@ class ProcessRunnerTest {
         assertThat(kept.union(kept).repartition(3).count()).isEqualTo(2000);
         kept.unpersist();
         assertThat(kept.count()).isEqualTo(1000);
+    }
+
+    /** Each side takes about 16 MB as objects, and a sixth of an executor's heap has room for two. */
+    @Test
+    void theBuildSidesOfOneStageShareALimit() {
+        long keys = 15_000;
+        KeyedDataset<Long, String> names =
+                session.range(0, keys).keyBy(row -> row).mapValues(row -> row + "x".repeat(1000));
+        KeyedDataset<Long, Long> facts =
+                session.range(0, 2 * keys).keyBy(row -> row % keys).mapValues(row -> 0L);
+        for (int join = 0; join < 4; join++) {
+            facts = facts.withSkew(Skew.broadcast())
+                    .leftOuterJoin(names)
+                    .mapValues(sides -> sides.key() + (sides.value() == null ? 0 : 1));
+        }
+
+        assertThat(facts.explain().lines().filter(line -> line.contains("side broadcast  [")))
+                .as("the third join is shuffled, and starts a new stage")
+                .hasSize(3);
+        assertThat(facts.values().fold(0L, Long::sum)).isEqualTo(4 * 2 * keys);
     }
 
     @Test
