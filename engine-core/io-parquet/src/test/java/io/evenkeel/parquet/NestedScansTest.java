@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class NestedScansTest {
     private static final List<Visit> VISITS =
             IntStream.range(0, ROWS).mapToObj(NestedScansTest::visit).toList();
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private static Path directory;
 
     private static EngineSession session;

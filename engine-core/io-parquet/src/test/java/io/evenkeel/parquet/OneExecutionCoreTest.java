@@ -14,6 +14,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ final class OneExecutionCoreTest {
     private static final List<Sale> SALES =
             LongStream.range(0, ROWS).mapToObj(Sale::of).toList();
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private final BlockingQueue<EngineEvent> events = new LinkedBlockingQueue<>();

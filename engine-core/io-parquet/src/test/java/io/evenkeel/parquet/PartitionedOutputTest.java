@@ -10,6 +10,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.Compression;
 import io.evenkeel.file.Condition;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +45,10 @@ class PartitionedOutputTest {
             "_",
             "\uD83D\uDE00");
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path scratch;
 
     private EngineSession session = EngineSession.builder().build();

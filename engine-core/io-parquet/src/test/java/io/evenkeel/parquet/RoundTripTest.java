@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.SampleColumn;
 import io.evenkeel.testing.SampleRows;
 import io.evenkeel.testing.SampleRows.Kind;
@@ -28,7 +29,7 @@ class RoundTripTest {
     /** More than the first batch of the columnar readers. */
     private static final int MANY_ROWS = 1_200;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     Path directory;
 
     private int outputs;

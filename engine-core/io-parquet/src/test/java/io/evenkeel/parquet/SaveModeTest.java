@@ -9,6 +9,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class SaveModeTest {
             Arrays.asList(null, "", "a/b:c=d%20 e", "__HIVE_DEFAULT_PARTITION__");
     private static final String SPARK_FILE = "part-00000-0b7e5c1a-6f0e-4c57-9a55-3d1f0c2b9e11.c000.csv";
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path table;
 
     private final EngineSession session = EngineSession.builder()

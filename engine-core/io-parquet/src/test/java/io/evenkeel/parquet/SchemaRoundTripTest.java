@@ -12,6 +12,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.RandomRows;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
@@ -40,7 +41,7 @@ class SchemaRoundTripTest {
     private final EngineSession session =
             EngineSession.builder().master("local[2]").build();
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     Path directory;
 
     enum Status {

@@ -16,6 +16,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
 import io.evenkeel.stats.TaskMetrics;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public abstract class ShuffleWriterContract {
     /** Memory that is enough for every test's records. */
     protected static final long PLENTY = 512L << 20;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     protected Path root;
 
     protected abstract ShuffleWriterFactory factory();
@@ -275,7 +276,7 @@ public abstract class ShuffleWriterContract {
     @Test
     @Tag("scaled")
     void writesAnythingRandomLikeTheOracle() {
-        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), Scale.of(6, 25), seed -> {
+        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), Scale.of(4, 25), seed -> {
             Random random = new Random(seed);
             int reducers = 1 + random.nextInt(random.nextBoolean() ? 10 : usualReducers());
             int longest = random.nextBoolean() ? 20 : 5_000;

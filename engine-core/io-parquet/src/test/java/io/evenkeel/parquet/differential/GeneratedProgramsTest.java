@@ -3,6 +3,7 @@ package io.evenkeel.parquet.differential;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.evenkeel.parquet.differential.Batch.Mismatch;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class GeneratedProgramsTest {
     private static final int BATCH = 500;
     private static final int REPORTED = 200;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     @Test

@@ -12,6 +12,7 @@ import io.evenkeel.internal.format.text.TextFormat;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.MemoryStore;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.text.Malformed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class TableUpdateCrashTest {
 
     private static final List<String> ADDED = List.of("dt=2/c=a;new", "dt=2/c=b %25;new", "dt=3/c=a;new");
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private final List<Path> images = new ArrayList<>();

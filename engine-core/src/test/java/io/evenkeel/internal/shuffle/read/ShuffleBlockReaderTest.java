@@ -21,6 +21,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.FaultyBlockFiles.Effect;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,7 +46,7 @@ final class ShuffleBlockReaderTest {
     private static final int REDUCERS = 4;
     private static final ShuffleSettings SETTINGS = ShuffleBench.settings(Compression.LZ4, 512, 2048);
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     Path root;
 
     private Contents expected = new Contents();

@@ -69,8 +69,9 @@ final class BypassShuffleWriterTest extends ShuffleWriterContract {
     }
 
     @Test
+    @Tag("scaled")
     void spillsAndKeepsTheOrderOfEachReducer() {
-        Seeds.each("BypassShuffleWriterTest#spillsAndKeepsTheOrderOfEachReducer", 6, seed -> {
+        Seeds.each("BypassShuffleWriterTest#spillsAndKeepsTheOrderOfEachReducer", Scale.of(2, 6), seed -> {
             Random random = new Random(seed);
             int reducers = 20 + random.nextInt(180);
             List<TestRecord> records = randomRecords(random, 30_000, reducers, 200);

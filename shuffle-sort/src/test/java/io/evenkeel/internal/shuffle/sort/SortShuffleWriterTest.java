@@ -15,12 +15,14 @@ import io.evenkeel.internal.shuffle.ShuffleWriterFactory;
 import io.evenkeel.internal.shuffle.TestRecord;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.ServiceLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SortShuffleWriterTest extends ShuffleWriterContract {
@@ -37,8 +39,9 @@ final class SortShuffleWriterTest extends ShuffleWriterContract {
     }
 
     @Test
+    @Tag("scaled")
     void spillsAndKeepsTheOrderOfEachReducer() {
-        Seeds.each("SortShuffleWriterTest#spillsAndKeepsTheOrderOfEachReducer", 6, seed -> {
+        Seeds.each("SortShuffleWriterTest#spillsAndKeepsTheOrderOfEachReducer", Scale.of(2, 6), seed -> {
             Random random = new Random(seed);
             int reducers = 1 + random.nextInt(300);
             List<TestRecord> records = randomRecords(random, 60_000, reducers, 150);

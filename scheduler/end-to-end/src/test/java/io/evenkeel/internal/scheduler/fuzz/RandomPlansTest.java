@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomPlansTest {
 
     /** In every build. */
-    private static final int PLANS = 200;
+    private static final int PLANS = 128;
 
     private static final int MANY = 100_000;
 

@@ -13,6 +13,7 @@ import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class CacheTest {
         "evenkeel.memory.offHeap.enabled", "true", "evenkeel.memory.offHeap.size", "16m"
     };
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private static Switch fresh() {

@@ -6,12 +6,14 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,9 +69,11 @@ class DeepPlansTest {
     }
 
     @Test
-    void aThousandDatasetsThatAreKept() {
-        assertThat(again(1000, rows -> rows.map(row -> row + 1).cache()).collect())
-                .isEqualTo(from(1000));
+    @Tag("scaled")
+    void aLongChainOfCachedDatasets() {
+        int depth = Scale.of(500, 1000);
+        assertThat(again(depth, rows -> rows.map(row -> row + 1).cache()).collect())
+                .isEqualTo(from(depth));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
@@ -40,7 +41,7 @@ class HostileKeysTest {
 
     private static final int TIMES = 12_000;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private void onTwoExecutors(boolean spilled, Consumer<EngineSession> check) {

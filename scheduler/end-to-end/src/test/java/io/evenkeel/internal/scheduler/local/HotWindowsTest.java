@@ -12,6 +12,7 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.scheduler.local.WindowOracle.Item;
 import io.evenkeel.record.Pair;
 import io.evenkeel.sort.Ordering;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class HotWindowsTest {
     private static TestCluster cluster;
     private static EngineSession session;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private static Path directory;
 
     private static TestCluster splitting(int executors) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ class NestedJobsTest {
     /** What functions reach by a static field, as programs do, by the name of the test's directory. */
     private static final Map<String, EngineSession> SESSIONS = new ConcurrentHashMap<>();
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     @AfterEach

@@ -10,6 +10,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole jobs whose rows are combined by functions of the user's own. */
 final class ObjectCombiningJobTest {
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     /** With so little memory, a map task flushes its table and writes keys several times, whatever the writer. */

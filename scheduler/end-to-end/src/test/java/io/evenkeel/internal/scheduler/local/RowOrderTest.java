@@ -7,6 +7,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class RowOrderTest {
     private static final int ROWS = 40_000;
     private static final ByteSize TIGHT = ByteSize.ofMib(64);
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     @ParameterizedTest

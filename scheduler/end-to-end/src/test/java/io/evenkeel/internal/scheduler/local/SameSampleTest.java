@@ -14,6 +14,7 @@ import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class SameSampleTest {
     private static final int ROWS = 3000;
     private static final long SEED = 42;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     /** Where rows come from that are drawn. */

@@ -11,6 +11,7 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway") // functions may give null, which their type does not say
 class ShuffledRecordsTest {
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     record Row(

@@ -9,6 +9,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.task.ExecutorSize;
+import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class SpillingJobsTest {
     private static final int ROWS = 16_000;
     private static final String FILLER = "abcdefghijklmnopqrstuvwxyz".repeat(4);
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     /** What is run, each with the rows it gives as text. Each spills even where a task has all memory to itself. */

@@ -14,6 +14,7 @@ import io.evenkeel.internal.scheduler.fuzz.OrderedPlan;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class StragglersTest {
     private static final String[] FORCED = {"evenkeel.stragglers.forcedRows", "50", "evenkeel.default.parallelism", "1"
     };
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private static long splits(TestCluster cluster) {

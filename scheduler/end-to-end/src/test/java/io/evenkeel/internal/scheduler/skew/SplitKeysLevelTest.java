@@ -8,6 +8,7 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep.Side;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class SplitKeysLevelTest {
     /** Even shares: a cell is a quarter of one, and as much again is for what a sample leaves open and for keys as they hash. */
     private static final double MOST = 2;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     private enum Hot {
