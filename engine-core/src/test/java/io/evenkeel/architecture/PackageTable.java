@@ -46,7 +46,7 @@ final class PackageTable {
         "format.scan: operator exec.project codegen lambda vector codec memory " + BASE,
         "cache: lambda exec.project codegen spill hash vector storage memory codec config stats " + BASE,
         "broadcast: " + BASE,
-        "exec.broadcast: broadcast codec.compression memory codec config " + BASE,
+        "exec.broadcast: broadcast codec.compression storage memory codec config " + BASE,
         // structures that grow with data
         "sort: hash spill vector memory codec " + BASE,
         "exec.aggregate: exec.merge exec.exchange lambda spill hash vector exec.project codegen operator exec.operator memory codec "

@@ -109,7 +109,7 @@ final class MapTask implements AutoCloseable {
                 directories,
                 files,
                 store,
-                new ExecutorBroadcasts(new DriverBroadcasts(), codecs, memory, store.evictor()),
+                new ExecutorBroadcasts(new DriverBroadcasts(Configuration.empty()), codecs, memory, store.evictor()),
                 true,
                 new SketchSettings(sketchKeys, 0, 1),
                 new SparePrograms(),

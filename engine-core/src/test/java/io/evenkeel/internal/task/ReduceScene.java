@@ -104,7 +104,8 @@ final class ReduceScene implements AutoCloseable {
                         task.codecs(),
                         BlockTransfer.alone(),
                         BlockStore.CHUNK_BYTES),
-                new ExecutorBroadcasts(new DriverBroadcasts(), task.codecs(), manager, StorageEvictor.NONE),
+                new ExecutorBroadcasts(
+                        new DriverBroadcasts(Configuration.empty()), task.codecs(), manager, StorageEvictor.NONE),
                 true,
                 new SketchSettings(256, 0, 1),
                 new SparePrograms(),

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExecutorBroadcasts implements AutoCloseable {
 
+    /** The size of a hash table is known only when it is built, so unused copies are evicted for this estimate first. */
+    private static final int BUILD_BYTES_PER_ENCODED_BYTE = 4;
+
     private final BroadcastSource source;
     private final CodecRegistry codecs;
     private final MemoryManager memory;
@@ -121,6 +124,8 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
         long bytes;
         if (value instanceof BuiltOnExecutor serialized) {
+            long free = memory.storageMost(MemoryMode.ON_HEAP) - memory.storageHeld(MemoryMode.ON_HEAP);
+            evict(MemoryMode.ON_HEAP, BUILD_BYTES_PER_ENCODED_BYTE * serialized.encodedBytes() - free);
             BuiltOnExecutor.Built built = serialized.build(codecs);
             value = built.value();
             bytes = built.bytes();

@@ -73,7 +73,7 @@ public abstract class DriverRunner implements PlanRunner {
     private final Map<ExecutorId, ExecutorHandle> executors = new ConcurrentHashMap<>();
     private final StageBytes stages = new StageBytes();
     private final ExecutorBlocks blocks = new ExecutorBlocks();
-    private final DriverBroadcasts broadcasts = new DriverBroadcasts();
+    private final DriverBroadcasts broadcasts;
     private final DecidedReads readings;
     private final DriverLoop loop;
     private final StagePlanner planner;
@@ -102,6 +102,7 @@ public abstract class DriverRunner implements PlanRunner {
     protected DriverRunner(Configuration configuration, EventBus events, ClassLoader loader, AdaptiveRules rules) {
         this.configuration = configuration;
         this.events = events;
+        this.broadcasts = new DriverBroadcasts(configuration);
         this.codecs = new CodecRegistry(loader, CodecSettings.from(configuration));
         this.planner = new StagePlanner(codecs, rules.usesAuxiliaryStages());
         this.usesAuxiliaryStages = rules.usesAuxiliaryStages();
@@ -408,6 +409,7 @@ public abstract class DriverRunner implements PlanRunner {
         beforeExecutorsClose();
         executors.values().forEach(ExecutorHandle::close);
         executors.clear();
+        broadcasts.close();
         afterExecutorsClosed();
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.broadcast;
 
+import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.id.BroadcastId;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class DriverBroadcastsRaces {
         private static final BroadcastId ID = new BroadcastId(1, 1);
         private static final BroadcastValue VALUE = new BroadcastValue("none", 0, List.of());
 
-        private final DriverBroadcasts broadcasts = new DriverBroadcasts();
+        private final DriverBroadcasts broadcasts = new DriverBroadcasts(Configuration.empty());
 
         public ThereOrDestroyed() {
             broadcasts.add(ID, VALUE);

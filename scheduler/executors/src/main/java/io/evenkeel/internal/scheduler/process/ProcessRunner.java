@@ -10,8 +10,8 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.event.EventBus;
-import io.evenkeel.internal.exec.broadcast.BroadcastChunk;
 import io.evenkeel.internal.exec.broadcast.BroadcastValue;
+import io.evenkeel.internal.exec.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.plan.CallSite;
@@ -291,12 +291,12 @@ public final class ProcessRunner extends DriverRunner {
     }
 
     ToDriver.BroadcastPiece piece(ToDriver.AskBroadcast ask) {
-        BroadcastValue value = broadcasts().fetch(ask.broadcast(), ask.createdAt());
-        List<BroadcastChunk> pieces = value.pieces();
+        DriverBroadcasts.Part part = broadcasts().fetch(ask.broadcast(), ask.createdAt(), ask.piece(), ask.piece() + 1);
+        BroadcastValue value = part.value();
         return new ToDriver.BroadcastPiece(
                 new BroadcastValue(value.codec(), value.rawLength(), List.of()),
-                pieces.size(),
-                pieces.isEmpty() ? null : pieces.get(ask.piece()));
+                part.allPieces(),
+                value.pieces().isEmpty() ? null : value.pieces().get(0));
     }
 
     Map<AccumulatorId, Object> decoded(Map<AccumulatorId, EncodedRows> added) {
