@@ -54,7 +54,7 @@ record WallTimes(SkewedData data, int pairs, Path directory, PrintStream out) {
         return value;
     }
 
-    /** Prints the jobs with one of these parts in their name or that of their form, or all. Returns whether all results were right. */
+    /** Prints the jobs whose {@code shape/function/slots} contains one of the names, or all. Returns whether all results were right. */
     boolean print(List<String> names) {
         out.printf(
                 "%-16s%-10s%6s%10s%10s%26s%16s%n",
@@ -65,7 +65,8 @@ record WallTimes(SkewedData data, int pairs, Path directory, PrintStream out) {
                             .build();
                     EngineSession on = SkewTable.session(form.slots()).build()) {
                 for (String shape : form.shapes()) {
-                    if (names.isEmpty() || names.stream().anyMatch((shape + "/" + form.name())::contains)) {
+                    if (names.isEmpty()
+                            || names.stream().anyMatch((shape + "/" + form.name() + "/" + form.slots())::contains)) {
                         allRight &= measure(shape, form, List.of(off, on));
                     }
                 }
