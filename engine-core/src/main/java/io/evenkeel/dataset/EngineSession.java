@@ -24,6 +24,7 @@ import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.event.log.EventLog;
 import io.evenkeel.internal.event.log.ShownLog;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.broadcast.BuiltOnExecutor;
 import io.evenkeel.internal.exec.operator.CollectionSource;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
@@ -264,7 +265,10 @@ public final class EngineSession implements AutoCloseable {
         releaseWhatHasGone();
         BroadcastId id = new BroadcastId(token, nextBroadcast.getAndIncrement());
         runner.broadcast(id, value);
-        Broadcast<T> handle = new Broadcast<>(id, site.toString(), value, new BroadcastControl(runner));
+        // Only tasks read the build side of a join, so the driver keeps just its encoded form, which can spill.
+        T onDriver = value instanceof BuiltOnExecutor ? null : value;
+        @SuppressWarnings("NullAway") // a value may be null
+        Broadcast<T> handle = new Broadcast<>(id, site.toString(), onDriver, new BroadcastControl(runner));
         broadcasts.track(handle, id);
         return handle;
     }

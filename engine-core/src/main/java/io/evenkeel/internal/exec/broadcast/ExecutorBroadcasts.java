@@ -12,6 +12,7 @@ import io.evenkeel.internal.memory.StorageEvictor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExecutorBroadcasts implements AutoCloseable {
 
-    /** The size of a hash table is known only when it is built, so unused copies are evicted for this estimate first. */
-    private static final int BUILD_BYTES_PER_ENCODED_BYTE = 4;
+    /** Unused build sides keep at most this fraction of storage memory when another value is fetched. */
+    private static final int STORAGE_PER_UNUSED_BYTE = 4;
 
     private final BroadcastSource source;
     private final CodecRegistry codecs;
@@ -48,6 +49,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         private int users;
         private boolean dropped;
         private boolean isUnreserved;
+        private boolean isBuildSide;
         private long heldBytes;
 
         @GuardedBy("this")
@@ -113,6 +115,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
 
     /** Fetches a value; one that arrives damaged is fetched a second time. */
     private @Nullable Object fetch(Copy copy, BroadcastId id, String createdAt) {
+        evictUnusedBuildSides();
         Object value;
         try {
             value = source.fetch(id, createdAt).decode(codecs);
@@ -123,9 +126,8 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             value = source.fetch(id, createdAt).decode(codecs);
         }
         long bytes;
+        boolean isBuildSide = value instanceof BuiltOnExecutor;
         if (value instanceof BuiltOnExecutor serialized) {
-            long free = memory.storageMost(MemoryMode.ON_HEAP) - memory.storageHeld(MemoryMode.ON_HEAP);
-            evict(MemoryMode.ON_HEAP, BUILD_BYTES_PER_ENCODED_BYTE * serialized.encodedBytes() - free);
             BuiltOnExecutor.Built built = serialized.build(codecs);
             value = built.value();
             bytes = built.bytes();
@@ -137,6 +139,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         synchronized (this) {
             copy.heldBytes = isReserved ? bytes : 0;
             copy.isUnreserved = !isReserved;
+            copy.isBuildSide = isBuildSide;
         }
         return value;
     }
@@ -152,15 +155,30 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
     }
 
-    /** Drops copies that no task is using, least recently used first, and returns the bytes freed. */
-    private long evict(MemoryMode mode, long wantedBytes) {
-        if (mode != MemoryMode.ON_HEAP) {
-            return 0;
+    /**
+     * Makes room on the heap for a fetch, which holds several times the size of its value before that size is known. Most
+     * unused build sides belong to finished stages.
+     */
+    private void evictUnusedBuildSides() {
+        long excess = -memory.storageCapacity(MemoryMode.ON_HEAP) / STORAGE_PER_UNUSED_BYTE;
+        synchronized (this) {
+            for (Copy copy : copies.values()) {
+                excess += copy.isBuildSide && copy.users == 0 ? copy.heldBytes : 0;
+            }
         }
+        evictUnused(excess, copy -> copy.isBuildSide);
+    }
+
+    private long evict(MemoryMode mode, long wantedBytes) {
+        return mode == MemoryMode.ON_HEAP ? evictUnused(wantedBytes, copy -> true) : 0;
+    }
+
+    /** Drops copies that no task is using, least recently used first, and returns the bytes freed. */
+    private long evictUnused(long wantedBytes, Predicate<Copy> isEligible) {
         long freed = 0;
         synchronized (this) {
             for (Copy copy : List.copyOf(copies.values())) {
-                if (freed < wantedBytes && copy.users == 0) {
+                if (freed < wantedBytes && copy.users == 0 && isEligible.test(copy)) {
                     freed += remove(copy);
                 }
             }

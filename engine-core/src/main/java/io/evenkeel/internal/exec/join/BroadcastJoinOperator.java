@@ -38,10 +38,7 @@ public record BroadcastJoinOperator<K, V>(JoinType type, boolean buildsLeft, Bro
 
     @Override
     public Records<Pair<K, Object>> open(Records<Pair<K, V>> input, TaskContext context) {
-        Object table = side.value();
-        if (table instanceof BroadcastSide serialized) { // a runner without executors
-            table = serialized.build(context.codecs()).value();
-        }
-        return StreamingProbe.open(input, new JoinSpec(type, buildsLeft), ((BroadcastTable) table).newLookup());
+        BroadcastTable table = (BroadcastTable) side.value();
+        return StreamingProbe.open(input, new JoinSpec(type, buildsLeft), table.newLookup());
     }
 }

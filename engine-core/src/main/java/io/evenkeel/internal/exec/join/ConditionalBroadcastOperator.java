@@ -41,11 +41,7 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
 
     @Override
     public Records<Object> open(Records<Pair<Object, Object>> input, TaskContext context) throws Exception {
-        Object value = side.value();
-        BroadcastTable table = (BroadcastTable)
-                (value instanceof BroadcastSide serialized
-                        ? serialized.build(context.codecs()).value()
-                        : value);
+        BroadcastTable table = (BroadcastTable) side.value();
         Lookup lookup = table.newLookup();
         RecordLoops loops = RecordLoops.of(lookup.rows().form());
         Vector[] columns = lookup.rows().columns();

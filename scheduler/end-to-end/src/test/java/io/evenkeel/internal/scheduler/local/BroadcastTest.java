@@ -388,6 +388,24 @@ class BroadcastTest {
     }
 
     @Test
+    void theBuildSidesOfFinishedStagesDoNotFillThePool() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.memory.fraction", "0.25")) {
+            long pool = pool(cluster).managed();
+            long rows = pool / 40_000;
+            var names = cluster.session().range(0, rows).keyBy(row -> row).mapValues(row -> row + "x".repeat(1000));
+            var facts = cluster.session().range(0, rows).keyBy(row -> row);
+            List<Dataset<?>> joins = new ArrayList<>();
+            for (int join = 0; join < 12; join++) {
+                joins.add(facts.withSkew(Skew.broadcast()).join(names));
+                assertThat(joins.get(join).count()).isEqualTo(rows);
+            }
+            assertThat(held(cluster)).isBetween(pool / 8, pool * 2 / 5);
+            assertThat(copies(cluster)).isLessThan(joins.size());
+            assertThat(joins.get(0).count()).isEqualTo(rows);
+        }
+    }
+
+    @Test
     void whatNobodyHoldsAnyMoreIsDropped() {
         try (TestCluster cluster = TestCluster.of(1, 1, directory)) {
             readOnce(cluster);
