@@ -3,6 +3,9 @@ package io.evenkeel.internal.lambda;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,9 @@ public final class ClassScopedCache<V> {
 
     private static final int MAX_ENTRIES_PER_CLASS = 256;
 
+    /** The wait is bounded, since the computing thread may need a class that the waiting one is initialising. */
+    private static final int MAX_WAIT_SECONDS = 5;
+
     private final ClassValue<Map<List<?>, V>> entries = new ClassValue<>() {
         @Override
         protected Map<List<?>, V> computeValue(Class<?> type) {
@@ -29,18 +35,47 @@ public final class ClassScopedCache<V> {
         }
     };
 
-    /** Returns the value of a key. Threads that miss at the same time may each compute one, but all get the same. */
+    /** The keys whose values are being computed. */
+    private final Map<List<?>, CountDownLatch> pending = new ConcurrentHashMap<>();
+
+    /**
+     * Returns the value of a key. The first tasks of a stage all miss at the same time, so they wait for one of them. If that
+     * one fails or is late, the others compute values too, but all get the same.
+     */
     public V get(List<?> key, Supplier<V> compute) {
         Map<List<?>, V> ofClass = entries.get(owner(key, ClassScopedCache.class));
-        synchronized (ofClass) {
-            V known = ofClass.get(key);
-            if (known != null) {
-                return known;
-            }
+        V known = find(ofClass, key);
+        if (known != null) {
+            return known;
         }
-        V computed = compute.get();
+        CountDownLatch own = new CountDownLatch(1);
+        CountDownLatch other = pending.putIfAbsent(key, own);
+        try {
+            if (other != null) {
+                await(other);
+            }
+            known = find(ofClass, key);
+            V value = known != null ? known : compute.get();
+            synchronized (ofClass) {
+                return ofClass.computeIfAbsent(key, absent -> value);
+            }
+        } finally {
+            pending.remove(key, own);
+            own.countDown();
+        }
+    }
+
+    private @Nullable V find(Map<List<?>, V> ofClass, List<?> key) {
         synchronized (ofClass) {
-            return ofClass.computeIfAbsent(key, absent -> computed);
+            return ofClass.get(key);
+        }
+    }
+
+    private static void await(CountDownLatch computed) {
+        try {
+            boolean unused = computed.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
