@@ -5,10 +5,10 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
-import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.aggregate.AllNumbers;
 import io.evenkeel.internal.exec.aggregate.CoMoments;
 import io.evenkeel.internal.exec.aggregate.CoMomentsCombiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctSet;
 import io.evenkeel.internal.exec.aggregate.HyperLogLog;
@@ -18,13 +18,13 @@ import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.QuantileSummary;
 import io.evenkeel.internal.exec.aggregate.TopCombiner;
+import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.lambda.ElementAt;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -228,18 +228,10 @@ public final class Aggregators {
     }
 
     /** Collects all values into a list, in the order in which they are encountered. */
+    @SuppressWarnings("unchecked") // the list has the values
     public static <V> Aggregator<V, List<V>> collectToList() {
-        return Aggregator.<V, List<V>, List<V>>of(
-                value -> new ArrayList<>(Collections.singletonList(ValueCopier.copy(value))),
-                (values, value) -> {
-                    values.add(ValueCopier.copy(value));
-                    return values;
-                },
-                (values, more) -> {
-                    values.addAll(more);
-                    return values;
-                },
-                values -> values);
+        return Aggregator.<V, V, List<V>, List<V>>of(
+                SameValue.function(), (Combiner<V, List<V>>) (Combiner<?, ?>) ValueLists.COMBINER, values -> values);
     }
 
     /** Computes two aggregates in one pass. */

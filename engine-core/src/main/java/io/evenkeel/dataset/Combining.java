@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.aggregate.DistinctSet;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
+import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -40,14 +41,19 @@ final class Combining {
         return partial.reduced(site, new ReduceOperator.Aggregate(merging), Optional.of(merging));
     }
 
-    /** Combines on the map side and after the shuffle, into states that only the aggregator's finish function may read. */
-    @SuppressWarnings("unchecked") // the state of a distinct count
+    /**
+     * Returns states that only the aggregator's finish function may read. Most are combined on the map side and after the
+     * shuffle. Lists would not shrink there, so their values are shuffled in columns and grouped.
+     */
+    @SuppressWarnings("unchecked") // the state of a distinct count or a list
     static <K, V, C> KeyedDataset<K, C> finished(
             KeyedDataset<K, V> rows, CallSite site, Combiner<Object, Object> combiner) {
         Side side = rows.side(Optional.empty());
         boolean countsNull = combiner.equals(DistinctSet.COUNTING);
-        if ((countsNull || combiner.equals(DistinctCount.COMBINER))
-                && KeyPartitioning.of(side.rows(), side.key()).isEmpty()) {
+        boolean isShuffled = KeyPartitioning.of(side.rows(), side.key()).isEmpty();
+        if (isShuffled && combiner.equals(ValueLists.COMBINER)) {
+            return rows.groupedByKey(site).mapped(site, group -> (C) ValueLists.of(group));
+        } else if (isShuffled && (countsNull || combiner.equals(DistinctCount.COMBINER))) {
             return Combining.<K>distinctCounts(rows.session, side, site, countsNull)
                     .mapped(site, count -> (C) DistinctSet.counted(count));
         }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
@@ -155,6 +156,9 @@ final class ReadAheadTest {
         check(on, keyed(on, pairs.subList(0, 9)).cogroup(keyed).mapValues(both -> list(both.second())), groups, true);
         check(on, keyed.groupByKey().mapValues(ReadAheadTest::list).mapPartitions(all -> all), groups, true);
         check(on, keyed.aggregate(Aggregators.<Object>collectToList()), groups, true);
+        Aggregator<Object, Pair<List<Object>, Long>> growing =
+                Aggregators.both(Aggregators.collectToList(), Aggregators.count());
+        check(on, keyed.aggregate(growing).mapValues(Pair::key), groups, true);
 
         groups.values().forEach(values -> values.sort(Comparator.comparing(ReadAheadTest::field)));
         check(on, keyed.sortedGroups(ReadAheadTest::field).mapValues(ReadAheadTest::list), groups, true);

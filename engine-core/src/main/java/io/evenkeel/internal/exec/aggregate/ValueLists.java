@@ -1,0 +1,32 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.ValueCopier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The state of {@code collectToList}: a list with a copy of each value. Stateless. */
+public final class ValueLists {
+
+    public static final Combiner<Object, List<Object>> COMBINER = new ObjectCombiner<>(
+            value -> new ArrayList<>(Collections.singletonList(ValueCopier.copy(value))),
+            (values, value) -> {
+                values.add(ValueCopier.copy(value));
+                return values;
+            },
+            (values, more) -> {
+                values.addAll(more);
+                return values;
+            });
+
+    private ValueLists() {}
+
+    /** Returns the state of a whole group. */
+    public static List<Object> of(Iterable<?> group) {
+        List<Object> values = new ArrayList<>(1);
+        for (Object value : group) {
+            values.add(ValueCopier.copy(value));
+        }
+        return values;
+    }
+}
