@@ -200,7 +200,7 @@ final class IsolatedKeysTest {
     /** Alone, the aggregator would group the values. With a second one it has states that grow. */
     private static Dataset<Pair<Object, List<Long>>> lists(List<Pair<Object, Long>> pairs) {
         return keyed(cluster.session(), pairs)
-                .aggregate(Aggregators.both(Aggregators.<Long>collectToList(), Aggregators.<Long>count()))
+                .aggregate(Aggregators.both(Aggregators.<Long>collectToList(), Aggregators.count()))
                 .mapValues(both -> both.key().stream().sorted().toList());
     }
 
