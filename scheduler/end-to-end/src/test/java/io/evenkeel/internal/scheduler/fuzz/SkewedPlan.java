@@ -71,8 +71,9 @@ public record SkewedPlan(KeyedDataset<Object, Long> dataset, List<Pair<Object, L
         Dataset<Pair<Object, Long>> source = session.of(rows);
         boolean isUnordered = random.nextInt(3) == 0;
         if (isUnordered) {
+            // The filter keeps this an aggregation. A plain list is planned as a grouping.
             source = source.keyBy(Pair::value)
-                    .aggregate(Aggregators.<Pair<Object, Long>>collectToList())
+                    .aggregate(Aggregators.<Pair<Object, Long>>collectToList().where(row -> true))
                     .flatMap(Pair::value);
         }
         return new SkewedPlan(source.mapToPair(row -> row), rows, isUnordered ? "unordered" : "table");
