@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The files of the broadcast values that the driver has spilled, one for each value. Their directories are created with the first
  * file. Thread-safe: one lock, for the directories.
  */
-public final class BroadcastFiles implements AutoCloseable {
+final class BroadcastFiles implements AutoCloseable {
 
     private final List<Path> roots;
     private final BlockFiles files;
@@ -33,7 +33,7 @@ public final class BroadcastFiles implements AutoCloseable {
     /** The place of a {@link BroadcastChunk} in its file. */
     record Extent(long offset, int length, int rawLength, int checksum) {}
 
-    public BroadcastFiles(List<Path> roots, BlockFiles files) {
+    BroadcastFiles(List<Path> roots, BlockFiles files) {
         this.roots = List.copyOf(roots);
         this.files = files;
     }

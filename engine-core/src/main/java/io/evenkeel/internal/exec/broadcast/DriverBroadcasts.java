@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -29,8 +28,11 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
     /** Some pieces of a value, and the number of all its pieces. */
     public record Part(BroadcastValue value, int allPieces) {}
 
-    /** Exactly one of the two is null. */
-    private record Stored(@Nullable BroadcastValue inMemory, BroadcastFiles.@Nullable Spilled onDisk) {}
+    private sealed interface Stored {}
+
+    private record InMemory(BroadcastValue value) implements Stored {}
+
+    private record OnDisk(BroadcastFiles.Spilled value) implements Stored {}
 
     private final Map<BroadcastId, Stored> values = new ConcurrentHashMap<>();
     private final Map<BroadcastId, String> destroyed = new ConcurrentHashMap<>();
@@ -54,10 +56,10 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
 
     /** Stores a value. It stays in memory if it cannot be spilled, since a driver need not have a local directory. */
     public void add(BroadcastId id, BroadcastValue value) {
-        Stored stored = new Stored(value, null);
+        Stored stored = new InMemory(value);
         if (memoryBytes.addAndGet(value.storedBytes()) > maxMemoryBytes) {
             try {
-                stored = new Stored(null, files.write(id, value));
+                stored = new OnDisk(files.write(id, value));
                 memoryBytes.addAndGet(-value.storedBytes());
             } catch (IOException e) {
                 LoggerFactory.getLogger(DriverBroadcasts.class)
@@ -77,13 +79,13 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
     /** Returns those of the pieces {@code from..to} that a value has. */
     public Part fetch(BroadcastId id, String createdAt, int from, int to) {
         Stored stored = values.get(id);
-        if (stored != null && stored.inMemory() != null) {
-            BroadcastValue value = stored.inMemory();
+        if (stored instanceof InMemory inMemory) {
+            BroadcastValue value = inMemory.value();
             int all = value.pieces().size();
             List<BroadcastChunk> pieces = value.pieces().subList(from, Math.min(to, all));
             return new Part(new BroadcastValue(value.codec(), value.rawLength(), pieces), all);
-        } else if (stored != null && stored.onDisk() != null) {
-            return read(id, createdAt, stored.onDisk(), from, to);
+        } else if (stored instanceof OnDisk onDisk) {
+            return read(id, createdAt, onDisk.value(), from, to);
         }
         requireNotDestroyed(id, createdAt);
         throw new EngineException(
@@ -125,10 +127,10 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
     public void destroy(BroadcastId id, String destroyedAt) {
         destroyed.put(id, destroyedAt);
         Stored stored = values.remove(id);
-        if (stored != null && stored.inMemory() != null) {
-            memoryBytes.addAndGet(-stored.inMemory().storedBytes());
-        } else if (stored != null && stored.onDisk() != null) {
-            files.delete(stored.onDisk().path());
+        if (stored instanceof InMemory inMemory) {
+            memoryBytes.addAndGet(-inMemory.value().storedBytes());
+        } else if (stored instanceof OnDisk onDisk) {
+            files.delete(onDisk.value().path());
         }
     }
 

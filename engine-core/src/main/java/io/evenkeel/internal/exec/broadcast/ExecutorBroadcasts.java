@@ -95,7 +95,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             copy.users++;
         }
         try {
-            makeReady(copy, id, createdAt);
+            makeReady(copy, createdAt);
             return copy;
         } catch (Throwable e) {
             releaseStorage(remove(copy));
@@ -104,26 +104,26 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
     }
 
-    private void makeReady(Copy copy, BroadcastId id, String createdAt) {
+    private void makeReady(Copy copy, String createdAt) {
         synchronized (copy) {
             if (!copy.ready) {
-                copy.value = fetch(copy, id, createdAt);
+                copy.value = fetch(copy, createdAt);
                 copy.ready = true;
             }
         }
     }
 
     /** Fetches a value; one that arrives damaged is fetched a second time. */
-    private @Nullable Object fetch(Copy copy, BroadcastId id, String createdAt) {
+    private @Nullable Object fetch(Copy copy, String createdAt) {
         evictUnusedBuildSides();
         Object value;
         try {
-            value = source.fetch(id, createdAt).decode(codecs);
+            value = source.fetch(copy.id, createdAt).decode(codecs);
         } catch (EngineException e) {
             if (e.code() != ErrorCode.CORRUPT_DATA) {
                 throw e;
             }
-            value = source.fetch(id, createdAt).decode(codecs);
+            value = source.fetch(copy.id, createdAt).decode(codecs);
         }
         long bytes;
         boolean isBuildSide = value instanceof BuiltOnExecutor;
@@ -166,7 +166,9 @@ public final class ExecutorBroadcasts implements AutoCloseable {
                 excess += copy.isBuildSide && copy.users == 0 ? copy.heldBytes : 0;
             }
         }
-        evictUnused(excess, copy -> copy.isBuildSide);
+        if (excess > 0) {
+            evictUnused(excess, copy -> copy.isBuildSide);
+        }
     }
 
     private long evict(MemoryMode mode, long wantedBytes) {
