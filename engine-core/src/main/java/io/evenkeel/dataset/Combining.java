@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.ValueLists;
+import io.evenkeel.internal.exec.group.CollectedValues;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -52,7 +53,7 @@ final class Combining {
         boolean countsNull = combiner.equals(DistinctSet.COUNTING);
         boolean isShuffled = KeyPartitioning.of(side.rows(), side.key()).isEmpty();
         if (isShuffled && combiner.equals(ValueLists.COMBINER)) {
-            return rows.groupedByKey(site).mapped(site, group -> (C) ValueLists.of(group));
+            return rows.groupedByKey(site).mapped(site, group -> (C) CollectedValues.of(group));
         } else if (isShuffled && (countsNull || combiner.equals(DistinctCount.COMBINER))) {
             return Combining.<K>distinctCounts(rows.session, side, site, countsNull)
                     .mapped(site, count -> (C) DistinctSet.counted(count));

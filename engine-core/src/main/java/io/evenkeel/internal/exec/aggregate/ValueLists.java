@@ -20,13 +20,4 @@ public final class ValueLists {
             });
 
     private ValueLists() {}
-
-    /** Returns the state of a whole group. */
-    public static List<Object> of(Iterable<?> group) {
-        List<Object> values = new ArrayList<>(1);
-        for (Object value : group) {
-            values.add(ValueCopier.copy(value));
-        }
-        return values;
-    }
 }
