@@ -40,11 +40,21 @@ public final class HeapGuard {
     private static final double STALL_TIME_SHARE = 0.95;
 
     private final long heapBytes = Runtime.getRuntime().maxMemory();
+    private final long headroomBytes;
     private long grownBytes;
     private long nextCheckBytes = heapBytes / FIRST_CHECK_DIVISOR;
     private @Nullable Progress since;
 
     private record Progress(long grownBytes, long collections, long collectionMillis, long nanos) {}
+
+    public HeapGuard() {
+        this(0);
+    }
+
+    /** @param headroomBytes what must stay free for the buffers that feed the structure; at most 1/16 of the heap counts */
+    public HeapGuard(long headroomBytes) {
+        this.headroomBytes = Math.min(headroomBytes, heapBytes / 16);
+    }
 
     /** Returns whether the structure may grow by this many bytes. */
     public boolean admits(long bytes) {
@@ -53,14 +63,15 @@ public final class HeapGuard {
             return true;
         }
         nextCheckBytes = grownBytes + CHECK_EVERY_BYTES;
-        if (usedBytes() + bytes < NEARLY_FULL * heapBytes) {
+        long needed = bytes + headroomBytes;
+        if (usedBytes() + needed < NEARLY_FULL * heapBytes) {
             return true;
         }
         boolean stalled = isStalled();
-        if ((!stalled && usedBytes() + bytes < LOOKS_FULL * capacityBytes()) || !collectGarbage()) {
+        if ((!stalled && usedBytes() + needed < LOOKS_FULL * capacityBytes()) || !collectGarbage()) {
             return true;
         }
-        return usedBytes() + bytes < (stalled ? NEARLY_FULL * heapBytes : FULL * capacityBytes());
+        return usedBytes() + needed < (stalled ? NEARLY_FULL * heapBytes : FULL * capacityBytes());
     }
 
     private boolean isStalled() {

@@ -2,8 +2,6 @@ package io.evenkeel.internal.exec.group;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
-import io.evenkeel.internal.memory.MemoryLease;
-import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.sort.SortOrder;
@@ -23,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** The result of a {@link Grouping} as pairs of a key and its values. Confined to the task's thread. */
 public final class GroupRecords implements Records<Object> {
 
+    /** A group is sorted as a list of objects if it has at most this many batches of values. */
+    private static final int MAX_LIST_BATCHES = 2;
+
     private final SpillContext context;
     private final GroupSchema schema;
     private final Grouping grouping;
     private final boolean isCogroup;
     private final @Nullable Comparator<Object> valueOrder;
-    private final MemoryLease listMemory;
 
     /** Null at the end. */
     private @Nullable GroupCursor groups;
@@ -51,7 +51,6 @@ public final class GroupRecords implements Records<Object> {
                 IntStream.range(0, sides).mapToLong(inputs::bytes).sum());
         this.isCogroup = isCogroup;
         this.valueOrder = valueOrder;
-        this.listMemory = context.memory().lease(new Unspillable("list of one key's values"));
         try {
             for (int side = 0; side < sides; side++) {
                 try (BatchSource input = inputs.batches(side)) {
@@ -82,10 +81,6 @@ public final class GroupRecords implements Records<Object> {
 
     long ordinal() {
         return ordinal;
-    }
-
-    MemoryLease listMemory() {
-        return listMemory;
     }
 
     @Override
@@ -127,7 +122,7 @@ public final class GroupRecords implements Records<Object> {
     }
 
     private Iterable<@Nullable Object> sort(ValueList values, Comparator<Object> order) throws IOException {
-        if (!values.isLarge()) {
+        if (values.count() <= (long) MAX_LIST_BATCHES * values.rowsAtATime()) {
             List<@Nullable Object> list = new ArrayList<>((int) values.count());
             values.forEach(list::add);
             list.sort(order);
@@ -150,9 +145,6 @@ public final class GroupRecords implements Records<Object> {
 
     private void invalidateValues() throws IOException {
         ordinal++;
-        if (listMemory.bytes() > 0) {
-            listMemory.close();
-        }
         SpillableValues last = sortedValues;
         if (last != null) {
             sortedValues = null;

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.group;
 
-import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.record.Detachable;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -28,15 +27,6 @@ public final class GroupValues extends Detachable implements Iterable<@Nullable 
     public long count() {
         checkCurrent();
         return values.count();
-    }
-
-    boolean isLarge() {
-        return values.isLarge();
-    }
-
-    /** Returns a lease that is emptied when the next key is requested. */
-    MemoryLease listMemory() {
-        return owner.listMemory();
     }
 
     private void checkCurrent() {

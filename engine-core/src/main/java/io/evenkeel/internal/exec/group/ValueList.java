@@ -14,10 +14,5 @@ public interface ValueList extends Iterable<@Nullable Object> {
     /** Returns the number of values that one batch may hold, given the longest. */
     int rowsAtATime();
 
-    /** Returns whether the values fill more than two batches. Fewer may be held as objects without reserving memory. */
-    default boolean isLarge() {
-        return count() > 2L * rowsAtATime();
-    }
-
     BatchSource batches();
 }

@@ -1,67 +1,62 @@
 package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.evenkeel.aggregate.Aggregators;
-import io.evenkeel.config.ByteSize;
-import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The list of {@code collectToList} takes execution memory, of which these executors have about 13 MB. */
+/** The lists of {@code collectToList} in a heap of 256 MB, of which 51 MB are execution memory. */
+@Tag("integration")
 final class CollectedListsTest {
 
-    private static TestCluster start(Path directory) {
-        return TestCluster.of(
-                new ExecutorSize(1, 1, ByteSize.ofMib(64)), directory, "evenkeel.default.parallelism", "2");
-    }
+    record Document(long id, String text) {}
 
-    private static String value(long row) {
-        return "x".repeat(200) + row;
-    }
+    static final class Collecting {
 
-    private static KeyedDataset<Long, List<String>> lists(TestCluster cluster, long rows, long keys) {
-        return cluster.session()
-                .range(0, rows)
-                .mapToPair(row -> Pair.of(row % keys, value(row)))
-                .aggregate(Aggregators.<String>collectToList());
-    }
+        private Collecting() {}
 
-    @Test
-    void aListLargerThanExecutionMemoryIsRefused(@TempDir Path directory) {
-        try (TestCluster cluster = start(directory)) {
-            EngineException failure = catchThrowableOfType(
-                    EngineException.class,
-                    () -> lists(cluster, 100_000, 1).mapValues(List::size).collect());
+        public static void main(String[] arguments) {
+            try (EngineSession session =
+                    EngineSession.builder().master("local[4]").build()) {
+                collect("too large", session, 30_000, 1, 10_000, 1);
+                collect("together above execution memory", session, 10_000, 4, 10_000, 1);
+                collect("one large value", session, 100_000, 1, 1_000_000, 100_000);
+            }
+        }
 
-            assertThat(failure.code()).isEqualTo(ErrorCode.OUT_OF_MEMORY);
-            assertThat(failure).hasMessageContaining("the list of one key's values needs");
-            assertThat(lists(cluster, 5, 1).mapValues(List::size).collect()).containsExactly(Pair.of(0L, 5));
+        /** Every {@code period}th document is long, starting with the first. */
+        private static void collect(String name, EngineSession session, long rows, long keys, int length, int period) {
+            try {
+                long sumOfIds = session.range(0, rows)
+                        .mapToPair(id ->
+                                Pair.of(id % keys, new Document(id, id + "x".repeat(id % period == 0 ? length : 0))))
+                        .aggregate(Aggregators.<Document>collectToList())
+                        .map(list ->
+                                list.value().stream().mapToLong(Document::id).sum())
+                        .fold(0L, Long::sum);
+                System.out.println(name + ": " + sumOfIds);
+            } catch (EngineException e) {
+                System.out.println(name + ": " + e.code() + " " + e.getMessage());
+            }
         }
     }
 
     @Test
-    void listsThatFitOneAtATimeAreComplete(@TempDir Path directory) {
-        long rows = 200_000;
-        long keys = 8;
-        try (TestCluster cluster = start(directory)) {
-            List<Boolean> isRight = lists(cluster, rows, keys)
-                    .map(list -> list.value()
-                            .equals(LongStream.iterate(list.key(), row -> row < rows, row -> row + keys)
-                                    .mapToObj(CollectedListsTest::value)
-                                    .toList()))
-                    .collect();
-
-            assertThat(isRight).hasSize((int) keys).containsOnly(true);
-            assertThat(cluster.spills()).isPositive();
+    void onlyAListThatExceedsTheHeapIsRefused(@TempDir Path directory) throws Exception {
+        try (ForkedProgram program = ForkedProgram.start(Collecting.class, directory, List.of())) {
+            assertThat(program.await()).isZero();
+            assertThat(program.said())
+                    .contains("too large: OUT_OF_MEMORY", "the list of one key's values does not fit")
+                    .contains("together above execution memory: " + 10_000L * 9_999 / 2)
+                    .contains("one large value: " + 100_000L * 99_999 / 2)
+                    .doesNotContain("Java heap space");
         }
     }
 }
