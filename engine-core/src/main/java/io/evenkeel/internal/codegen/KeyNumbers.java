@@ -27,6 +27,10 @@ public final class KeyNumbers {
     /** One column, and the bit field that holds its word. */
     private record Part(int component, Class<?> type, int bits, int shift, Dictionary dictionary) {
 
+        long mask() {
+            return bits == Long.SIZE ? -1 : (1L << bits) - 1;
+        }
+
         boolean fits(Vector column, int rows) {
             return column.dictionary() == dictionary && bitsOf(column, type, rows) <= bits;
         }
@@ -107,9 +111,22 @@ public final class KeyNumbers {
         }
     }
 
+    /** Computes the numbers of the first rows. */
+    public void number(Vector[] columns, int count, long[] into) {
+        Arrays.fill(into, 0, count, 0);
+        for (Part part : parts) {
+            long[] words = columns[part.component()].words(count);
+            int shift = part.shift();
+            long mask = part.mask();
+            for (int row = 0; row < count; row++) {
+                into[row] |= (words[row] & mask) << shift;
+            }
+        }
+    }
+
     private static void add(Vector column, Part part, int[] positions, int count, long[] into) {
         int shift = part.shift();
-        long mask = part.bits() == Long.SIZE ? -1 : (1L << part.bits()) - 1;
+        long mask = part.mask();
         for (int row = 0; row < count; row++) {
             into[row] |= (column.get(positions[row]) & mask) << shift;
         }

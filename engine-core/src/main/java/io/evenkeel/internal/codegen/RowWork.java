@@ -36,22 +36,31 @@ public record RowWork(
      * A map or a filter: exactly one of {@code function} and {@code condition} is null.
      *
      * @param of creates its argument from the columns; null if the argument is the result of the previous step
+     * @param mark a column that is 0 where the condition of a first step is known to be false, or {@link #UNMARKED}
      */
     public record Step(
             @Nullable SerializableFunction<Object, Object> function,
             @Nullable SerializablePredicate<Object> condition,
-            @Nullable RecordLoops of) {
+            @Nullable RecordLoops of,
+            int mark) {
+
+        static final int UNMARKED = -1;
 
         /** Creates a step whose argument is the result of the previous one. */
         public Step(
                 @Nullable SerializableFunction<Object, Object> function,
                 @Nullable SerializablePredicate<Object> condition) {
-            this(function, condition, null);
+            this(function, condition, null, UNMARKED);
         }
 
         /** Returns the same step on rows of a form. */
         public Step on(@Nullable RecordLoops rows) {
-            return new Step(function, condition, rows);
+            return new Step(function, condition, rows, mark);
+        }
+
+        /** Returns the same filter, which need not be called where a column is 0. */
+        public Step markedBy(int column) {
+            return new Step(function, condition, of, column);
         }
 
         /**
@@ -188,6 +197,7 @@ public record RowWork(
             functions.add(step.code());
             identity.add(step.function() != null);
             identity.add(Optional.ofNullable(step.of()));
+            identity.add(step.mark());
         }
         for (Input input : inputs) {
             functions.add(input.function() == null ? new SameValue() : input.function());

@@ -21,6 +21,11 @@ record StepCode(List<RowWork.Step> steps, List<Optional<RowAssembler>> makers) {
         makers.forEach(maker -> maker.ifPresent(code -> code.preload(columns)));
     }
 
+    /** Returns the {@linkplain RowWork.Step#mark mark} of the first step. */
+    int mark() {
+        return steps.isEmpty() ? RowWork.Step.UNMARKED : steps.get(0).mark();
+    }
+
     int count() {
         return steps.size();
     }

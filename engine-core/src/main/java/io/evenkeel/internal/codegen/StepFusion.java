@@ -65,12 +65,12 @@ public final class StepFusion {
         SerializablePredicate<Object> one = first.condition();
         SerializablePredicate<Object> other = second.condition();
         if (one != null && other != null && first.of() == second.of()) {
-            return Optional.of(new Step(null, new Both(one, other), first.of()));
+            return Optional.of(new Step(null, new Both(one, other), first.of(), first.mark()));
         }
         SerializableFunction<Object, Object> before = first.function();
         SerializableFunction<Object, Object> then = second.function();
         return before != null && then != null
-                ? Optional.of(new Step(new InTurn(before, then), null, first.of()))
+                ? Optional.of(new Step(new InTurn(before, then), null, first.of(), first.mark()))
                 : Optional.empty();
     }
 }

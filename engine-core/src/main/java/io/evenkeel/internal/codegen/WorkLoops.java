@@ -73,6 +73,7 @@ public abstract class WorkLoops {
                 TemplateClass.constant(MethodHandles.lookup(), 2, WorkPlan.Called.class);
         private static final StepCode STEP = TemplateClass.constant(MethodHandles.lookup(), 3, StepCode.class);
         private static final int STEPS = STEP.count();
+        private static final int MARK = STEP.mark();
         private static final int INPUTS = WORK.inputs().size();
         private static final boolean PUSHES = CALLED.pushes();
 
@@ -151,10 +152,14 @@ public abstract class WorkLoops {
             long[] longs5 = longs(into, 5);
             double[] doubles5 = doubles(into, 5);
 
+            long[] marks = MARK == RowWork.Step.UNMARKED ? null : columns[MARK].words(to);
             int count = 0;
             int at = from;
             try {
                 for (; at < to; at++) {
+                    if (MARK != RowWork.Step.UNMARKED && marks[at] == 0) {
+                        continue;
+                    }
                     Object row = null;
                     if (STEPS > 0) {
                         if (MAKE0 != null) {

@@ -42,7 +42,7 @@ final class ComputedStep {
         Column met = new Column(rows.columns().length + computed.types().size(), boolean.class);
         this.steps = rows.steps().isEmpty()
                 ? List.of()
-                : List.of(new RowWork.Step(null, new IsTrue(), rows.records().on(met)));
+                : List.of(new RowWork.Step(null, new IsTrue()).on(rows.records().on(met)));
     }
 
     /** Returns the step for rows like these; empty if a different order of calls could be observed. */

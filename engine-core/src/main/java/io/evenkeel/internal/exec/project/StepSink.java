@@ -29,7 +29,7 @@ public abstract sealed class StepSink implements ColumnSink {
     private @Nullable ColumnRows last;
 
     private @Nullable ComputedStep computing;
-    private @Nullable StringPrefilter prefilter;
+    private @Nullable Prefilter prefilter;
 
     /** Whether it is a filter that may change a bean, so that the next sink must get the same object. */
     private boolean mayChangeBeans;
@@ -87,10 +87,8 @@ public abstract sealed class StepSink implements ColumnSink {
         }
         List<RowWork.Step> all = new ArrayList<>(columns.steps());
         SerializablePredicate<Object> condition = step.condition();
-        prefilter = condition == null
-                ? null
-                : StringPrefilter.of(columns, condition).orElse(null);
-        all.add(prefilter == null ? step.on(rows) : prefilter.step());
+        prefilter = condition == null ? null : Prefilter.of(columns, condition).orElse(null);
+        all.add(prefilter == null ? step.on(rows) : step.on(rows).markedBy(columns.columns().length));
         after = new PendingSteps(StepFusion.fitting(all));
         given = function == null ? rows : null;
     }

@@ -36,6 +36,8 @@ public final class ScanFilter {
     /** The columns that the filters read; null for all. */
     private final @Nullable BitSet columns;
 
+    private final Map<Integer, Boolean> readsByComponent = new HashMap<>();
+
     /** Holds the components that are decoded first. */
     private final ScanBatch first;
 
@@ -112,8 +114,12 @@ public final class ScanFilter {
 
     /** Returns whether the filters read a component, or a part of it. */
     public boolean reads(int component) {
-        return columns == null
-                || columns.intersects(target.column(component).form().columns());
+        BitSet read = columns;
+        return read == null
+                || readsByComponent.computeIfAbsent(
+                        component,
+                        unknown ->
+                                read.intersects(target.column(component).form().columns()));
     }
 
     /** Returns whether selecting the next rows is expected to pay. */

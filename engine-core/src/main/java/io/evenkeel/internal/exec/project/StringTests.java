@@ -1,9 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.Decision.Branch;
 import io.evenkeel.internal.lambda.Decision.IsNull;
@@ -22,35 +20,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Evaluates the string tests of a filter on the bytes of a batch, and marks the rows that may pass. The filter is called only for
- * these, so no string is created for the others. Confined to the task's thread.
- */
-final class StringPrefilter {
-    /** After a batch in which more than half of the rows may pass, so many are not examined. */
-    private static final int PAUSE_BATCHES = 32;
+/** Evaluates the string tests of a filter on the bytes of a batch. Confined to the task's thread. */
+final class StringTests implements Prefilter.Marker {
 
     private final Decision decision;
-    private final RowWork.Step step;
     private final Map<Test, StringMatcher> matchers = new HashMap<>();
-    private final Vector candidates = new Vector();
 
     /** Two buffers for each level of the decision. */
     private final List<Vector> buffers = new ArrayList<>();
 
-    private int pause;
-
-    /** The filter on rows that are null unless they are marked. */
-    private record IfMarked(SerializablePredicate<Object> filter) implements SerializablePredicate<Object> {
-        @Override
-        public boolean test(Object row) throws Exception {
-            return row != null && filter.test(row);
-        }
-    }
-
-    private StringPrefilter(Decision decision, RowWork.Step step) {
+    private StringTests(Decision decision) {
         this.decision = decision;
-        this.step = step;
         decision.tests().forEach(test -> {
             if (test instanceof Matches matches) {
                 Match match = matches.match();
@@ -64,46 +44,21 @@ final class StringPrefilter {
         });
     }
 
-    /** Returns the prefilter for rows like these; empty unless the filter is their first step and tests strings. */
-    static Optional<StringPrefilter> of(ColumnRows rows, SerializablePredicate<Object> filter) {
-        RowForm form = rows.records().form();
-        if (!rows.steps().isEmpty()
-                || !rows.reads().rules().eliminatesCalls()
-                || form.isNullable()
-                || !Arrays.asList(form.types()).contains(String.class)) {
+    /** Returns the marker for rows of a form; empty unless the filter tests strings. */
+    static Optional<Prefilter.Marker> of(RowForm form, SerializablePredicate<Object> filter) {
+        if (!Arrays.asList(form.types()).contains(String.class)) {
             return Optional.empty();
         }
         Decision decision = LambdaAnalyzer.decision(filter, form);
-        if (decision.tests().noneMatch(Matches.class::isInstance)) {
-            return Optional.empty();
-        }
-        RecordLoops marked = rows.records().on(new RowForm.OrNull(rows.columns().length, form));
-        return Optional.of(new StringPrefilter(decision, new RowWork.Step(null, new IfMarked(filter), marked)));
+        return decision.tests().anyMatch(Matches.class::isInstance)
+                ? Optional.of(new StringTests(decision))
+                : Optional.empty();
     }
 
-    /** Returns the step that replaces the filter. It reads the column that {@link #mark} adds. */
-    RowWork.Step step() {
-        return step;
-    }
-
-    /** Returns the columns of the rows, followed by one that is 0 where a row cannot pass. */
-    Vector[] mark(ColumnRows rows) {
-        int count = rows.end();
-        if (pause > 0) {
-            pause--;
-            candidates.fill(1);
-        } else {
-            long[] marks = candidates.open(count);
-            evaluate(decision, rows.columns(), count, marks, 0);
-            long marked = 0;
-            for (int row = 0; row < count; row++) {
-                marked += marks[row];
-            }
-            pause = marked > count / 2 ? PAUSE_BATCHES : 0;
-        }
-        Vector[] all = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
-        all[all.length - 1] = candidates;
-        return all;
+    @Override
+    public boolean mark(Vector[] columns, int count, long[] into) {
+        evaluate(decision, columns, count, into, 0);
+        return true;
     }
 
     private void evaluate(Decision node, Vector[] columns, int count, long[] into, int depth) {

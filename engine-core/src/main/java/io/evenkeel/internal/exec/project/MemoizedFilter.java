@@ -1,0 +1,125 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.ComponentReads.Reads;
+import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowAssembler;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.vector.Vector;
+import java.util.BitSet;
+import java.util.Optional;
+
+/**
+ * Remembers which values a pure filter rejects, if the columns that it reads can have only few: dates, enums and the entries of a
+ * dictionary. The values are identified by {@link KeyNumbers}. Confined to the task's thread.
+ */
+final class MemoizedFilter implements Prefilter.Marker {
+
+    /** The table then takes 256 KB. */
+    private static final int MAX_BITS = 20;
+
+    /** It stops when the calls exceed this number by a quarter of the rows. */
+    private static final int FREE_CALLS = 1 << 13;
+
+    /** An entry of the table has two bits, and is 0 until the filter has been called for its number. */
+    private static final int KNOWN = 2;
+
+    private static final int MAY_PASS = 1;
+
+    private final SerializablePredicate<Object> filter;
+    private final RecordLoops records;
+    private final BitSet read;
+    private final RowAssembler maker;
+    private KeyNumbers numbers;
+    private byte[] table = {};
+    private long rows;
+    private long calls;
+
+    private MemoizedFilter(SerializablePredicate<Object> filter, RecordLoops records, BitSet read, KeyNumbers numbers) {
+        this.filter = filter;
+        this.records = records;
+        this.read = read;
+        this.maker = records.maker(read);
+        this.numbers = numbers;
+    }
+
+    /** Returns the marker for rows like these; empty also if the filter reads only numbers, as a call then costs less than a lookup. */
+    static Optional<Prefilter.Marker> of(ColumnRows rows, SerializablePredicate<Object> filter) {
+        RecordLoops records = rows.records();
+        Reads reads = records.reads().of(filter);
+        BitSet read = reads.components();
+        if (read == null || !reads.isPure() || !createsObjects(records.form(), read)) {
+            return Optional.empty();
+        }
+        return number(records, read, rows.columns(), rows.end())
+                .map(numbers -> new MemoizedFilter(filter, records, read, numbers));
+    }
+
+    private static boolean createsObjects(RowForm form, BitSet read) {
+        if (form instanceof RowForm.Column column) {
+            return read.get(column.number()) && !column.type().isPrimitive();
+        } else if (form instanceof RowForm.Logical logical) {
+            return read.get(logical.first());
+        }
+        return form.parts().stream().anyMatch(part -> createsObjects(part, read));
+    }
+
+    private static Optional<KeyNumbers> number(RecordLoops records, BitSet read, Vector[] columns, int count) {
+        return KeyNumbers.of(read, records.form(), columns, count).filter(numbers -> numbers.bits() <= MAX_BITS);
+    }
+
+    @Override
+    public boolean mark(Vector[] columns, int count, long[] into) {
+        if (calls > FREE_CALLS + rows / 4 || !prepare(columns, count)) {
+            return false;
+        }
+        rows += count;
+        numbers.number(columns, count, into);
+        for (int row = lookUp(table, into, 0, count); row < count; row = lookUp(table, into, row, count)) {
+            int number = (int) into[row];
+            table[number >>> 2] |= (byte) ((KNOWN | call(columns, row)) << shift(number));
+        }
+        return true;
+    }
+
+    /** Makes the numbering and the table apply to some vectors, and returns whether that is possible. */
+    private boolean prepare(Vector[] columns, int count) {
+        if (table.length > 0 && numbers.fits(columns, count)) {
+            return true;
+        }
+        Optional<KeyNumbers> others = number(records, read, columns, count);
+        if (others.isPresent()) {
+            numbers = others.get();
+            table = new byte[Math.max(1, (1 << numbers.bits()) / 4)];
+        }
+        return others.isPresent();
+    }
+
+    /** Replaces numbers with marks up to the first unknown one, and returns its row, or else the count. */
+    private static int lookUp(byte[] table, long[] numbers, int from, int count) {
+        for (int row = from; row < count; row++) {
+            int number = (int) numbers[row];
+            int entry = table[number >>> 2] >> shift(number);
+            if ((entry & KNOWN) == 0) {
+                return row;
+            }
+            numbers[row] = entry & MAY_PASS;
+        }
+        return count;
+    }
+
+    private static int shift(int number) {
+        return (number & 3) * 2;
+    }
+
+    private int call(Vector[] columns, int row) {
+        calls++;
+        maker.preload(columns);
+        try {
+            return filter.test(maker.make(columns, row)) ? MAY_PASS : 0;
+        } catch (Throwable e) {
+            return MAY_PASS; // it fails again in the pipeline, which reports the row
+        }
+    }
+}

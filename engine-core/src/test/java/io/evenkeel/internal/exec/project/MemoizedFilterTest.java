@@ -1,0 +1,140 @@
+package io.evenkeel.internal.exec.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.testing.Seeds;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** A filter on columns with few values returns the rows of a plain loop, and is not called for those that it has rejected before. */
+@SuppressWarnings("NullAway") // components may be null
+final class MemoizedFilterTest {
+
+    private static final int ROWS = 20_000;
+
+    record Sale(int id, LocalDate day, DayOfWeek weekday, String shop, boolean isPaid) {}
+
+    /** Collects the rows that pass, and counts those that the prefilter has ruled out. */
+    private static final class Result implements ColumnSink {
+
+        final List<Object> rows = new ArrayList<>();
+        int sourceColumns;
+        int ruledOut;
+
+        @Override
+        public boolean accept(Object row) {
+            return rows.add(row);
+        }
+
+        @Override
+        public int acceptAll(ColumnRows batch) throws Exception {
+            Vector[] columns = batch.columns();
+            for (int row = 0; columns.length > sourceColumns && row < batch.size(); row++) {
+                ruledOut += columns[sourceColumns].get(batch.place(row)) == 0 ? 1 : 0;
+            }
+            return batch.push(this);
+        }
+    }
+
+    /** One value in twenty is null, and new shops keep appearing. */
+    private static List<Sale> sales(long seed, IntUnaryOperator firstDay) {
+        Random random = new Random(seed);
+        List<Sale> sales = new ArrayList<>();
+        for (int id = 0; id < ROWS; id++) {
+            sales.add(new Sale(
+                    id,
+                    random.nextInt(20) == 0
+                            ? null
+                            : LocalDate.ofEpochDay(firstDay.applyAsInt(id) + random.nextLong(400)),
+                    random.nextInt(20) == 0 ? null : DayOfWeek.of(1 + random.nextInt(7)),
+                    random.nextInt(20) == 0 ? null : "shop" + (id / 1_000 + random.nextInt(12)),
+                    random.nextBoolean()));
+        }
+        return sales;
+    }
+
+    private static Result filter(List<Sale> sales, SerializablePredicate<Sale> filter) throws Exception {
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        for (Sale sale : sales) {
+            builder.add(sale);
+        }
+        Result result = new Result();
+        ColumnSink sink = new StepSink.Filtering(filter, result);
+        CachedBatch.Reader reader = new CachedBatch.Reader();
+        for (CachedBatch batch : builder.finish()) {
+            ColumnRows rows = reader.open(batch);
+            result.sourceColumns = rows.columns().length;
+            rows.pushEach(rows.offer(0, sink), sink);
+        }
+        return result;
+    }
+
+    /** Returns the number of rows that were ruled out. */
+    private static int check(List<Sale> sales, SerializablePredicate<Sale> filter) throws Exception {
+        List<Sale> expected = new ArrayList<>();
+        for (Sale sale : sales) {
+            if (filter.test(sale)) {
+                expected.add(sale);
+            }
+        }
+        Result result = filter(sales, filter);
+        assertThat(result.rows).isNotEmpty().isEqualTo(expected);
+        return result.ruledOut;
+    }
+
+    @Test
+    void filtersOnDatesEnumsAndRepeatedStringsAreMemoized() {
+        List<SerializablePredicate<Sale>> filters = List.of(
+                sale -> sale.day() == null || sale.day().getDayOfMonth() == 13,
+                sale -> sale.day() != null && sale.day().getMonthValue() == 2 && sale.isPaid(),
+                sale -> sale.weekday() == DayOfWeek.MONDAY,
+                sale -> sale.shop() != null && sale.shop().charAt(sale.shop().length() - 1) == '7',
+                sale -> sale.shop() == null && sale.weekday() != DayOfWeek.SUNDAY);
+        Seeds.each("MemoizedFilterTest#filtersOnDatesEnumsAndRepeatedStringsAreMemoized", 3, seed -> {
+            List<Sale> sales = sales(seed, id -> 20_000);
+            for (SerializablePredicate<Sale> filter : filters) {
+                assertThat(check(sales, filter)).isGreaterThan(ROWS / 2);
+            }
+        });
+    }
+
+    @Test
+    void laterValuesMayNeedMoreBits() throws Exception {
+        SerializablePredicate<Sale> filter =
+                sale -> sale.day() != null && sale.day().getDayOfMonth() == 13;
+
+        assertThat(check(sales(1, id -> id < ROWS / 2 ? 0 : 1 << 15), filter)).isGreaterThan(ROWS / 2);
+        assertThat(check(sales(2, id -> id < ROWS / 2 ? 0 : -4_096), filter)).isBetween(1, ROWS / 2);
+    }
+
+    @Test
+    void filtersThatAreImpureOrReadManyValuesOrOnlyNumbersAreCalledForEachRow() throws Exception {
+        List<Sale> sales = sales(3, id -> 20_000);
+        AtomicInteger calls = new AtomicInteger();
+
+        assertThat(check(sales, sale -> calls.incrementAndGet() > 0 && sale.day() == null))
+                .isZero();
+        assertThat(calls).hasValue(2 * ROWS);
+        assertThat(check(sales, sale -> sale.day() == null && sale.id() % 2 == 0))
+                .isZero();
+        assertThat(check(sales, sale -> !sale.isPaid())).isZero();
+    }
+
+    @Test
+    void aValueAtWhichTheFilterFailsIsNotRuledOut() {
+        List<Sale> sales = sales(4, id -> 20_000);
+
+        assertThatThrownBy(() -> filter(sales, sale -> sale.day().getDayOfMonth() == 13))
+                .hasRootCauseInstanceOf(NullPointerException.class);
+    }
+}
