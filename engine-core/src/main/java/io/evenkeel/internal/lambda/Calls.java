@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
@@ -189,8 +188,7 @@ final class Calls {
             return jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
             return EngineFunctions.onRow(target, arguments, findings, values);
-        } else if (target.getDeclaringClass() == ValueCopier.class && !Modifier.isStatic(target.getModifiers())) {
-            // A deep copy reads everything, and following its recursion would use up the budget.
+        } else if (EngineFunctions.isDeepCopy(target)) {
             return findings.unknown("copies a mutable value", arguments, target.getReturnType());
         } else if (Modifier.isSynchronized(target.getModifiers())) {
             findings.impure("takes a lock");

@@ -2,11 +2,13 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.record.Row;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -67,6 +69,11 @@ final class EngineFunctions {
             return Optional.of(values.struct(input.type(), parts));
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a method makes a deep copy. That reads everything, and following its recursion would use up the budget. */
+    static boolean isDeepCopy(Method method) {
+        return method.getDeclaringClass() == ValueCopier.class && !Modifier.isStatic(method.getModifiers());
     }
 
     /**
