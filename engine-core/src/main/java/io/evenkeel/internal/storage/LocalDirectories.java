@@ -3,14 +3,17 @@ package io.evenkeel.internal.storage;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Setting;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The directories of an executor's files: one of its own under each root, open to its owner only, with hashed
@@ -84,6 +87,7 @@ public final class LocalDirectories implements AutoCloseable {
      * the same path as long as its directory works. Each root is tried once.
      *
      * @param name without separators; an attempt's files carry its token
+     * @throws NoSuchFileException if another process removed the directory again as soon as it was recreated
      * @throws IOException if no directory works any more, or they are closed
      */
     public Path fileFor(String name) throws IOException {
@@ -112,6 +116,11 @@ public final class LocalDirectories implements AutoCloseable {
                 problems.add(e instanceof IOException io ? io : new IOException("not a file name here: " + name, e));
             }
         }
+        for (IOException problem : problems) {
+            if (problem instanceof NoSuchFileException missing && hold(Path.of(missing.getFile()))) {
+                throw missing; // the disk works, so another attempt of the task can succeed
+            }
+        }
         throw noneWorks("no local directory works for " + name + "; see " + ROOTS.key(), problems);
     }
 
@@ -132,19 +141,18 @@ public final class LocalDirectories implements AutoCloseable {
         directories.forEach(OwnedDirectory::close);
     }
 
+    /** Every step fails with {@link NoSuchFileException} if the directory is removed meanwhile. */
     private static void makeWritable(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             try {
                 Files.createDirectory(directory, OwnedDirectory.ownerOnly(directory));
             } catch (FileAlreadyExistsException e) {
-                if (!Files.isDirectory(directory)) {
+                if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
                     throw e;
                 }
             }
         }
-        if (!Files.isWritable(directory)) {
-            throw new IOException("cannot write to " + directory);
-        }
+        Objects.requireNonNull(directory.getFileSystem()).provider().checkAccess(directory, AccessMode.WRITE);
     }
 
     private static IOException noneWorks(String message, List<IOException> problems) {

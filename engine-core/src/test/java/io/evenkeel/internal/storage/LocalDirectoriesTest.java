@@ -7,6 +7,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Alias;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,7 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -175,6 +180,31 @@ final class LocalDirectoriesTest {
         closed.close();
         assertThatThrownBy(() -> closed.fileFor("x")).isInstanceOf(IOException.class);
         assertThat(root).isEmptyDirectory();
+    }
+
+    /** A task that fails with a missing file is retried; one that finds no working directory fails its job. */
+    @Test
+    void directoryRemovedAtAnyMomentIsRecreatedOrReportedAsMissing() throws Exception {
+        ExecutorService cleaner = Executors.newSingleThreadExecutor();
+        try (LocalDirectories directories = new LocalDirectories(List.of(root("a")), "1")) {
+            Path parent = Objects.requireNonNull(directories.fileFor("x").getParent());
+            Future<?> cleaning = cleaner.submit(() -> {
+                for (int removed = 0; removed < 2_000 && !Thread.interrupted(); ) {
+                    removed += Files.deleteIfExists(parent) ? 1 : 0;
+                }
+                return null;
+            });
+            while (!cleaning.isDone()) {
+                try {
+                    assertThat(directories.fileFor("x")).isEqualTo(parent.resolve("x"));
+                } catch (NoSuchFileException e) {
+                    assertThat(directories.hold(Path.of(e.getFile()))).isTrue();
+                }
+            }
+            cleaning.get();
+        } finally {
+            cleaner.shutdownNow();
+        }
     }
 
     @Test
