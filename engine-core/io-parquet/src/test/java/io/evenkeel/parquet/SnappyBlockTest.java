@@ -1,9 +1,9 @@
 package io.evenkeel.parquet;
 
+import static io.evenkeel.internal.codec.compression.SnappyBlock.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.internal.codec.compression.SnappyBlock;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.util.Arrays;
@@ -13,12 +13,6 @@ import org.xerial.snappy.Snappy;
 
 /** Blocks that the native library packed, unpacked in plain Java. */
 class SnappyBlockTest {
-
-    private static byte[] unpack(byte[] packed) throws IOException {
-        byte[] plain = new byte[SnappyBlock.length(packed)];
-        SnappyBlock.unpack(packed, plain);
-        return plain;
-    }
 
     /** Runs of all lengths, and bytes that come again after a while or never. */
     private static byte[] random(SplittableRandom random) {

@@ -6,6 +6,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.compression.Lz4;
 import io.evenkeel.internal.codec.compression.SnappyBlock;
+import io.evenkeel.internal.format.scan.Slices;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class PageCodecs implements CompressionCodecFactory {
             public BytesInput decompress(BytesInput bytes, int plainBytes) throws IOException {
                 return name == CompressionCodecName.UNCOMPRESSED
                         ? bytes
-                        : BytesInput.from(unpack(name, all(bytes), plainBytes));
+                        : BytesInput.from(unpack(name, all(bytes), plainBytes), 0, plainBytes);
             }
 
             @Override
@@ -65,7 +66,11 @@ final class PageCodecs implements CompressionCodecFactory {
                     throws IOException {
                 byte[] source = new byte[packedBytes];
                 packed.get(source);
-                plain.put(name == CompressionCodecName.UNCOMPRESSED ? source : unpack(name, source, plainBytes));
+                if (name == CompressionCodecName.UNCOMPRESSED) {
+                    plain.put(source);
+                } else {
+                    plain.put(unpack(name, source, plainBytes), 0, plainBytes);
+                }
             }
 
             @Override
@@ -73,13 +78,14 @@ final class PageCodecs implements CompressionCodecFactory {
         };
     }
 
+    /** Returns the page, followed by padding. */
     private static byte[] unpack(CompressionCodecName name, byte[] packed, int plainBytes) throws IOException {
-        byte[] plain = new byte[plainBytes];
-        unpack(name, packed, 0, packed.length, plain, plainBytes);
+        byte[] plain = new byte[Math.addExact(plainBytes, Slices.SLACK)];
+        unpack(name, Arrays.copyOf(packed, packed.length + Slices.SLACK), 0, packed.length, plain, plainBytes);
         return plain;
     }
 
-    /** Decompresses a page to the start of a buffer. May overwrite bytes beyond the page's length. */
+    /** Decompresses a page to the start of a buffer. Both need {@link Slices#SLACK} bytes of padding, which may be overwritten. */
     static void unpack(
             CompressionCodecName name, byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
             throws IOException {

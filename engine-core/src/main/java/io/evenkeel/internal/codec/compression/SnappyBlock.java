@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
- * Decompresses Snappy blocks in pure Java, in 0.6 (numbers) to 1.4 (URLs) times the time of the native library. Stateless.
+ * Decompresses Snappy blocks in pure Java, in 0.7 (numbers) to 1.4 (strings) times the time of the native library. Stateless.
  *
  * <p>The libraries are not used here because JDK 25 would print warnings in every program that reads a Snappy file:
  * snappy-java loads native code, and aircompressor 2 calls {@code sun.misc.Unsafe}. Later versions of aircompressor do
@@ -24,7 +26,18 @@ public final class SnappyBlock {
 
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int LONGEST_IN_TAG = 60;
+    private static final int SHORT = 2 * Long.BYTES;
+    private static final int PADDING = SHORT;
+
+    /**
+     * By the tag of a copy: its length in the low byte, and above that the bits of its offset that are in the tag. The CPU cannot
+     * predict which kind of copy comes next, so a lookup is faster than a branch.
+     */
+    private static final int[] COPIES = IntStream.range(0, 256)
+            .map(tag -> (tag & 3) == 1 ? (4 + (tag >>> 2 & 7)) | (tag >>> 5) << 16 : 1 + (tag >>> 2))
+            .toArray();
 
     /** What three bytes can stand for, and a little more. */
     private static final long MOST_PER_BYTE = 22;
@@ -32,21 +45,16 @@ public final class SnappyBlock {
     private SnappyBlock() {}
 
     /**
-     * How many bytes a block has when it is unpacked.
+     * Returns the decompressed length of the block in a range of an array.
      *
-     * @throws IOException if it can't have so many
+     * @throws IOException if the block cannot be that long
      */
-    public static int length(byte[] packed) throws IOException {
-        return length(packed, 0, packed.length);
-    }
-
-    /** The same for one that is a part of an array. */
     public static int length(byte[] packed, int start, int packedBytes) throws IOException {
         long length = 0;
         for (int i = 0; i < packedBytes && i < 5; i++) {
             length |= (packed[start + i] & 0x7FL) << (7 * i);
             if (packed[start + i] >= 0) {
-                if (length > MOST_PER_BYTE * packedBytes) {
+                if (length > Math.min(MOST_PER_BYTE * packedBytes, Integer.MAX_VALUE - 2 * PADDING)) {
                     break;
                 }
                 return Math.toIntExact(length);
@@ -55,19 +63,18 @@ public final class SnappyBlock {
         throw damaged();
     }
 
-    /**
-     * Unpacks a block.
-     *
-     * @param plain has as many bytes as the block says
-     */
-    public static void unpack(byte[] packed, byte[] plain) throws IOException {
-        if (length(packed) != plain.length) {
-            throw damaged();
-        }
-        unpack(packed, 0, packed.length, plain);
+    /** Decompresses a block. */
+    public static byte[] unpack(byte[] packed) throws IOException {
+        int length = length(packed, 0, packed.length);
+        byte[] plain = new byte[length + PADDING];
+        unpack(Arrays.copyOf(packed, packed.length + PADDING), 0, packed.length, plain);
+        return Arrays.copyOf(plain, length);
     }
 
-    /** Unpacks a part of an array to the start of another one, of which it may overwrite more than the block has. */
+    /**
+     * Decompresses a range of an array to the start of another one. Both need {@value #PADDING} bytes after their content, and
+     * those of the output may be overwritten.
+     */
     public static void unpack(byte[] packed, int start, int packedBytes, byte[] plain) throws IOException {
         int length = length(packed, start, packedBytes);
         int from = start;
@@ -83,73 +90,73 @@ public final class SnappyBlock {
         }
     }
 
+    /** Most elements are short: they are moved as whole words, and the next element overwrites the excess. */
     private static int elements(byte[] packed, int start, int end, byte[] plain) throws IOException {
         int from = start;
         int to = 0;
         while (from < end) {
-            int tag = packed[from++] & 0xFF;
+            int head = (int) INT.get(packed, from++);
+            int tag = head & 0xFF;
             int kind = tag & 3;
             int length = 1 + (tag >>> 2);
             if (kind == 0) {
-                if (length > LONGEST_IN_TAG) {
-                    int bytes = length - LONGEST_IN_TAG;
-                    length = 1 + number(packed, from, bytes);
-                    from += bytes;
+                if (length <= Long.BYTES) {
+                    moveWord(packed, from, plain, to);
+                } else {
+                    if (length > LONGEST_IN_TAG) {
+                        int bytes = length - LONGEST_IN_TAG;
+                        length = 1 + ((int) INT.get(packed, from) & -1 >>> (Integer.SIZE - Byte.SIZE * bytes));
+                        from += bytes;
+                        if (length <= 0) {
+                            return -1;
+                        }
+                    }
+                    move(packed, from, plain, to, length);
                 }
-                move(packed, from, plain, to, length);
                 from += length;
                 to += length;
                 continue;
             }
             int back;
-            if (kind == 1) {
-                length = 4 + (tag >>> 2 & 7);
-                back = (tag >>> 5) << 8 | (packed[from++] & 0xFF);
-            } else if (kind == 2) {
-                back = (packed[from] & 0xFF) | (packed[from + 1] & 0xFF) << 8;
-                from += 2;
+            if (kind == 3) {
+                back = (int) INT.get(packed, from);
+                from += Integer.BYTES;
             } else {
-                back = number(packed, from, 4);
-                from += 4;
+                int copy = COPIES[tag];
+                length = copy & 0xFF;
+                back = copy >>> 8 | (head >>> 8 & ~(-1 << Byte.SIZE * kind));
+                from += kind;
             }
-            if (back <= 0 || back > to) {
-                throw damaged();
+            if (back >= length) {
+                move(plain, to - back, plain, to, length);
+            } else if (back > 0) {
+                repeat(plain, to, back, length);
+            } else {
+                return -1;
             }
-            copy(plain, to, back, length);
             to += length;
         }
         return from == end ? to : -1;
     }
 
-    /** A copy may reach into itself: then it repeats what lies between. */
-    private static void copy(byte[] plain, int to, int back, int length) {
-        if (back >= length) {
-            move(plain, to - back, plain, to, length);
-            return;
-        }
+    /** Performs a copy that overlaps its own output, and so repeats the last {@code back} bytes. */
+    private static void repeat(byte[] plain, int to, int back, int length) {
         for (int i = to; i < to + length; i++) {
             plain[i] = plain[i - back];
         }
     }
 
-    /** Most elements are short: a word is moved, and what is too much of it is overwritten by the next one. */
     private static void move(byte[] source, int from, byte[] plain, int to, int length) {
-        if (length > 0
-                && length <= Long.BYTES
-                && from <= source.length - Long.BYTES
-                && to <= plain.length - Long.BYTES) {
-            WORD.set(plain, to, (long) WORD.get(source, from));
+        if (length <= SHORT) {
+            moveWord(source, from, plain, to);
+            moveWord(source, from + Long.BYTES, plain, to + Long.BYTES);
         } else {
             System.arraycopy(source, from, plain, to, length);
         }
     }
 
-    private static int number(byte[] packed, int from, int bytes) {
-        int number = 0;
-        for (int i = 0; i < bytes; i++) {
-            number |= (packed[from + i] & 0xFF) << (8 * i);
-        }
-        return number;
+    private static void moveWord(byte[] source, int from, byte[] plain, int to) {
+        WORD.set(plain, to, (long) WORD.get(source, from));
     }
 
     private static IOException damaged() {

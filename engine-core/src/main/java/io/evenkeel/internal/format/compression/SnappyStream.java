@@ -23,12 +23,6 @@ final class SnappyStream {
         if (!HadoopBlocks.mayBegin(head)) {
             throw new DamagedFileException("has no Snappy frame or block header");
         }
-        return new HadoopBlocks(packed, (chunk, most) -> unpack(chunk));
-    }
-
-    private static byte[] unpack(byte[] chunk) throws IOException {
-        byte[] plain = new byte[SnappyBlock.length(chunk)];
-        SnappyBlock.unpack(chunk, plain);
-        return plain;
+        return new HadoopBlocks(packed, (chunk, most) -> SnappyBlock.unpack(chunk));
     }
 }
