@@ -69,7 +69,7 @@ public final class KeyNumbers {
     /** Returns the number of low bits that tell the words of a column apart. */
     private static int bitsOf(Vector column, Class<?> type, int rows) {
         long all = type.isPrimitive()
-                ? union(column.words(rows), rows)
+                ? column.isConstant() ? column.get(0) : union(column.words(rows), rows)
                 : column.dictionary().size();
         return Math.min(widthOf(type), Long.SIZE - Long.numberOfLeadingZeros(all));
     }
@@ -105,22 +105,40 @@ public final class KeyNumbers {
 
     /** Computes the numbers of the rows at some positions. */
     public void number(Vector[] columns, int[] positions, int count, long[] into) {
-        Arrays.fill(into, 0, count, 0);
+        Arrays.fill(into, 0, count, constantBits(columns));
         for (Part part : parts) {
-            add(columns[part.component()], part, positions, count, into);
+            Vector column = columns[part.component()];
+            if (!column.isConstant()) {
+                add(column, part, positions, count, into);
+            }
         }
     }
 
     /** Computes the numbers of the first rows. */
     public void number(Vector[] columns, int count, long[] into) {
-        Arrays.fill(into, 0, count, 0);
+        Arrays.fill(into, 0, count, constantBits(columns));
         for (Part part : parts) {
-            long[] words = columns[part.component()].words(count);
-            int shift = part.shift();
-            long mask = part.mask();
-            for (int row = 0; row < count; row++) {
-                into[row] |= (words[row] & mask) << shift;
+            Vector column = columns[part.component()];
+            if (!column.isConstant()) {
+                add(column.words(count), part, count, into);
             }
+        }
+    }
+
+    private long constantBits(Vector[] columns) {
+        long number = 0;
+        for (Part part : parts) {
+            Vector column = columns[part.component()];
+            number |= column.isConstant() ? (column.get(0) & part.mask()) << part.shift() : 0;
+        }
+        return number;
+    }
+
+    private static void add(long[] words, Part part, int count, long[] into) {
+        int shift = part.shift();
+        long mask = part.mask();
+        for (int row = 0; row < count; row++) {
+            into[row] |= (words[row] & mask) << shift;
         }
     }
 

@@ -22,6 +22,9 @@ public final class DistinctValues {
 
     private int[] known = {};
 
+    /** All ids of the source below this one are known to be the same here, as happens when both saw the values in one order. */
+    private int sameIds;
+
     /** Whether {@link #known} may list entries as missing. */
     private boolean knowsMissing;
 
@@ -68,10 +71,17 @@ public final class DistinctValues {
             source = from;
             known = new int[from.size()];
             known[0] = KNOWN;
+            sameIds = 1;
         } else if (known.length < from.size()) {
             known = Arrays.copyOf(known, 2 * from.size());
         }
         knowsMissing = !adds;
+        while (sameIds < from.size() && known[sameIds] == sameIds + KNOWN) {
+            sameIds++;
+        }
+        if (sameIds >= from.size()) {
+            return values;
+        }
         if (!translate(words, rows, into)) {
             int count = collectUnknown(words, rows);
             index.lookUp(from, unknown, count, adds, into);

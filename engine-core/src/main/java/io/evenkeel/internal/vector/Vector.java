@@ -228,14 +228,20 @@ public final class Vector {
         }
     }
 
-    /** Returns whether one of the first rows, whose words are dictionary ids, is null. */
-    public boolean hasNull(int rows) {
-        preload();
-        long[] ids = words;
-        int count = mask == 0 ? 1 : rows;
+    /** Does the same as {@link #pick} from position 0 for dictionary ids, and returns whether one of them is null. */
+    public boolean pickIds(Vector source, int[] positions, int count) {
+        use(source.dictionary());
+        long[] all = source.words;
+        if (source.mask == 0) {
+            fill(all[0]);
+            return all[0] == 0;
+        }
+        long[] ids = open(count);
         long signs = 0;
         for (int row = 0; row < count; row++) {
-            signs |= ids[row] - 1;
+            long id = all[positions[row]];
+            ids[row] = id;
+            signs |= id - 1;
         }
         return signs < 0;
     }

@@ -27,6 +27,36 @@ final class DistinctValuesTest {
         return new String(chars);
     }
 
+    private static Vector column(Dictionary from, long... ids) {
+        Vector column = new Vector();
+        column.use(from);
+        System.arraycopy(ids, 0, column.open(ids.length), 0, ids.length);
+        return column;
+    }
+
+    @Test
+    void idsAreNotTranslatedWhileBothDictionariesHaveOneOrder() {
+        DistinctValues distinct = new DistinctValues(strings);
+        Dictionary from = Dictionary.of(strings);
+        from.add("a");
+        from.add("b");
+        Vector both = column(from, 1, 0, 2);
+        assertThat(distinct.ids(both, 3, true).words(3)).startsWith(1, 0, 2);
+        assertThat(distinct.ids(both, 3, true)).isSameAs(both);
+
+        from.add("c");
+        from.add("d");
+        assertThat(distinct.ids(column(from, 3, 2), 2, false).words(2)).startsWith(-1, 2);
+        Vector others = column(from, 4, 3, 1);
+        assertThat(distinct.ids(others, 3, true).words(3)).startsWith(3, 4, 1);
+        assertThat(distinct.ids(others, 3, true).words(3)).startsWith(3, 4, 1);
+
+        Dictionary reversed = Dictionary.of(strings);
+        reversed.add("b");
+        reversed.add("a");
+        assertThat(distinct.ids(column(reversed, 1, 2), 2, true).words(2)).startsWith(2, 1);
+    }
+
     @Test
     void equalValuesGetOneIdInOrderOfArrival() {
         Seeds.each("DistinctValuesTest", 10, seed -> {

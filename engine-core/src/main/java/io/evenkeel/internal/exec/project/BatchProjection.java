@@ -145,8 +145,7 @@ final class BatchProjection {
             return false;
         }
         Vector ids = into.column(into.columns() - 1);
-        ids.pick(source, positions, 0, count);
-        boolean hasNull = ids.hasNull(count);
+        boolean hasNull = ids.pickIds(source, positions, count);
         if (isNullable() && hasNull) {
             markPresent(ids.words(count), count, into.column(0).open(count));
             into.settle();

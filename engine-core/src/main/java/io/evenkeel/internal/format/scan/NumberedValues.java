@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public final class NumberedValues {
     private long[][] words = {};
 
     private @Nullable Dictionary dictionary;
+
+    /** A number that has been converted, or -1, and the vectors in which another one has a different word. */
+    private int converted = -1;
+
+    private final BitSet varying = new BitSet();
 
     public NumberedValues(Converter converter) {
         this.converter = converter;
@@ -61,14 +67,27 @@ public final class NumberedValues {
             if (!converter.convert(row, into, at + row)) {
                 break;
             }
-            for (int i = 0; i < vectors.length; i++) {
-                words[i][numbers[row]] = vectors[i].get(at + row);
-            }
+            remember(numbers[row], vectors, at + row);
         }
         for (int i = 1; i < vectors.length; i++) {
-            copy(words[i], numbers, row, vectors[i].open(at + count), at);
+            long[] further = vectors[i].open(at + count);
+            if (converted < 0 || varying.get(i)) {
+                copy(words[i], numbers, row, further, at);
+            } else { // as null flags and the scales of decimals usually are
+                Arrays.fill(further, at, at + row, words[i][converted]);
+            }
         }
         return row;
+    }
+
+    private void remember(int number, Vector[] vectors, int position) {
+        converted = converted < 0 ? number : converted;
+        for (int i = 0; i < vectors.length; i++) {
+            words[i][number] = vectors[i].get(position);
+            if (words[i][number] != words[i][converted]) {
+                varying.set(i);
+            }
+        }
     }
 
     private void prepare(Dictionary current, int vectors, int bound) {
@@ -76,6 +95,8 @@ public final class NumberedValues {
             dictionary = current;
             words = words.length == vectors ? words : new long[vectors][0];
             Arrays.fill(words[0], UNKNOWN);
+            converted = -1;
+            varying.clear();
         }
         int length = words[0].length;
         if (length < bound) {
