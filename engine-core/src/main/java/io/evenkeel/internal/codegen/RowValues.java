@@ -97,6 +97,17 @@ public final class RowValues {
         size = count;
     }
 
+    /** Selects the rows of a range whose mark is 1 rather than 0, without a branch that the CPU could mispredict. */
+    public void takeMarked(long[] marks, int from, int count) {
+        int[] into = positions;
+        int found = 0;
+        for (int at = from; at < from + count; at++) {
+            into[found] = at;
+            found += (int) marks[at];
+        }
+        size = found;
+    }
+
     /** Leaves some inputs to the accumulators, which evaluate them on these vectors. */
     public void leave(Map<Integer, LateValues> left, Vector[] ofRows) {
         late = left;

@@ -53,6 +53,23 @@ public record RowWork(
             this(function, condition, null, UNMARKED);
         }
 
+        private record Always() implements SerializablePredicate<Object> {
+            @Override
+            public boolean test(Object row) {
+                return true;
+            }
+        }
+
+        /** Returns a first step that stands for filters whose outcome is already in a column: 1 where a row passes, else 0. */
+        public static Step selecting(int column, RecordLoops rows) {
+            return new Step(null, new Always(), rows, column);
+        }
+
+        /** Returns whether the mark alone decides which rows pass. */
+        public boolean isSelection() {
+            return condition instanceof Always;
+        }
+
         /** Returns the same step on rows of a form. */
         public Step on(@Nullable RecordLoops rows) {
             return new Step(function, condition, rows, mark);

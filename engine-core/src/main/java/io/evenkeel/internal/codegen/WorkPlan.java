@@ -75,7 +75,7 @@ public record WorkPlan(
             }
         }
         Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called, false);
-        boolean hasLoops = !work.steps().isEmpty() || rest.key() || rest.value();
+        boolean hasLoops = !work.steps().stream().allMatch(RowWork.Step::isSelection) || rest.key() || rest.value();
         return Optional.of(new WorkPlan(
                 hasLoops ? WorkLoops.of(work, rest, isMapped ? null : maker(records, work, rest, values)) : null,
                 new CopiedParts(

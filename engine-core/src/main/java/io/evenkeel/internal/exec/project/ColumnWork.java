@@ -90,8 +90,10 @@ public final class ColumnWork {
         into.clear();
         if (plan.loops() != null) {
             plan.loops().run(columns, from, from + count, into);
-        } else {
+        } else if (work.steps().isEmpty()) {
             into.takeAll(from, count);
+        } else {
+            into.takeMarked(columns[work.steps().get(0).mark()].words(from + count), from, count);
         }
         plan.copied().copy(columns, into);
         into.leave(plan.late(), columns);

@@ -1,11 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
@@ -28,21 +26,14 @@ final class ComputedStep {
     private final VectorWriter[] writers;
     private final Vector passed = new Vector();
 
-    private record IsTrue() implements SerializablePredicate<Object> {
-        @Override
-        public boolean test(Object truth) {
-            return (Boolean) truth;
-        }
-    }
-
     private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions) {
         this.computed = computed;
         this.conditions = conditions;
         this.writers = computed.newWriters(rows.columns().length);
-        Column met = new Column(rows.columns().length + computed.types().size(), boolean.class);
         this.steps = rows.steps().isEmpty()
                 ? List.of()
-                : List.of(new RowWork.Step(null, new IsTrue()).on(rows.records().on(met)));
+                : List.of(RowWork.Step.selecting(
+                        rows.columns().length + computed.types().size(), computed.rows()));
     }
 
     /** Returns the step for rows like these; empty if a different order of calls could be observed. */

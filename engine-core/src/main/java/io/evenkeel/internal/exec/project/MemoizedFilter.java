@@ -11,21 +11,21 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Remembers which values a pure filter rejects, if the columns that it reads can have only few: dates, enums and the entries of a
+ * Remembers what a pure filter returns for each value, if the columns that it reads can have only few: dates, enums and the entries of a
  * dictionary. The values are identified by {@link KeyNumbers}. Confined to the task's thread.
  */
 final class MemoizedFilter implements Prefilter.Marker {
 
-    /** The table then takes 256 KB. */
+    /** The table then takes 1 MB. */
     private static final int MAX_BITS = 20;
 
     /** It stops when the calls exceed this number by a quarter of the rows. */
     private static final int FREE_CALLS = 1 << 13;
 
-    /** An entry of the table has two bits, and is 0 until the filter has been called for its number. */
+    /** An entry of the table is 0 until the filter has been called for its number. */
     private static final int KNOWN = 2;
 
-    private static final int MAY_PASS = 1;
+    private static final int PASSES = 1;
 
     private final SerializablePredicate<Object> filter;
     private final RecordLoops records;
@@ -35,6 +35,7 @@ final class MemoizedFilter implements Prefilter.Marker {
     private byte[] table = {};
     private long rows;
     private long calls;
+    private boolean hasFailed;
 
     private MemoizedFilter(SerializablePredicate<Object> filter, RecordLoops records, BitSet read, KeyNumbers numbers) {
         this.filter = filter;
@@ -71,15 +72,27 @@ final class MemoizedFilter implements Prefilter.Marker {
 
     @Override
     public boolean mark(Vector[] columns, int count, long[] into) {
-        if (calls > FREE_CALLS + rows / 4 || !prepare(columns, count)) {
+        if (hasFailed || calls > FREE_CALLS + rows / 4 || !prepare(columns, count)) {
             return false;
         }
         rows += count;
         numbers.number(columns, count, into);
+        maker.preload(columns);
         for (int row = lookUp(table, into, 0, count); row < count; row = lookUp(table, into, row, count)) {
             int number = (int) into[row];
-            table[number >>> 2] |= (byte) ((KNOWN | call(columns, row)) << shift(number));
+            calls++;
+            try {
+                table[number] = (byte) (KNOWN | (filter.test(maker.make(columns, row)) ? PASSES : 0));
+            } catch (Throwable e) {
+                hasFailed = true; // it fails again in the pipeline, which reports the row
+                return false;
+            }
         }
+        return true;
+    }
+
+    @Override
+    public boolean isExact() {
         return true;
     }
 
@@ -91,7 +104,7 @@ final class MemoizedFilter implements Prefilter.Marker {
         Optional<KeyNumbers> others = number(records, read, columns, count);
         if (others.isPresent()) {
             numbers = others.get();
-            table = new byte[Math.max(1, (1 << numbers.bits()) / 4)];
+            table = new byte[1 << numbers.bits()];
         }
         return others.isPresent();
     }
@@ -99,27 +112,12 @@ final class MemoizedFilter implements Prefilter.Marker {
     /** Replaces numbers with marks up to the first unknown one, and returns its row, or else the count. */
     private static int lookUp(byte[] table, long[] numbers, int from, int count) {
         for (int row = from; row < count; row++) {
-            int number = (int) numbers[row];
-            int entry = table[number >>> 2] >> shift(number);
-            if ((entry & KNOWN) == 0) {
+            int entry = table[(int) numbers[row]];
+            if (entry == 0) {
                 return row;
             }
-            numbers[row] = entry & MAY_PASS;
+            numbers[row] = entry & PASSES;
         }
         return count;
-    }
-
-    private static int shift(int number) {
-        return (number & 3) * 2;
-    }
-
-    private int call(Vector[] columns, int row) {
-        calls++;
-        maker.preload(columns);
-        try {
-            return filter.test(maker.make(columns, row)) ? MAY_PASS : 0;
-        } catch (Throwable e) {
-            return MAY_PASS; // it fails again in the pipeline, which reports the row
-        }
     }
 }

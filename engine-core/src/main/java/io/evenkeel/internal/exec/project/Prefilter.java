@@ -2,30 +2,47 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Marks the rows of a batch that may pass a filter, without creating their objects. The filter is called only for these. Confined to
- * the task's thread.
+ * Evaluates a first filter on the vectors of a batch, without creating row objects. If the marker is exact, a selection by its marks
+ * replaces the filter. Otherwise the filter is called for the rows that may pass. Confined to the task's thread.
  */
 final class Prefilter {
-    /** After a batch in which more than half of the rows may pass, so many are not examined. */
+
+    /** So many batches are not examined after one that the marker refused, or in which it saved less than half of the calls. */
     private static final int PAUSE_BATCHES = 32;
 
     private final Marker marker;
-    private final Vector candidates = new Vector();
+    private final Vector marks = new Vector();
+
+    /** The pending steps of marked and of other batches. */
+    private final List<RowWork.Step> marked;
+
+    private final List<RowWork.Step> unmarked;
     private int pause;
 
     /** Finds rows for which the filter would return false and have no other effect. */
     interface Marker {
+
         /** Stores 0 for such rows and 1 for all others. Returns false if it cannot examine these vectors. */
         boolean mark(Vector[] columns, int count, long[] into);
+
+        /** Returns whether the filter would return true, and have no other effect, for every row that gets a 1. */
+        boolean isExact();
     }
 
-    private Prefilter(Marker marker) {
+    private Prefilter(Marker marker, ColumnRows rows, SerializablePredicate<Object> filter) {
+        int column = rows.columns().length;
         this.marker = marker;
+        this.unmarked = new PendingSteps(
+                List.of(new RowWork.Step(null, filter).on(rows.records()).markedBy(column)));
+        this.marked =
+                marker.isExact() ? new PendingSteps(List.of(RowWork.Step.selecting(column, rows.records()))) : unmarked;
     }
 
     /** Returns the prefilter for rows like these; empty unless the filter is their first step and a marker applies. */
@@ -36,24 +53,30 @@ final class Prefilter {
         }
         return StringTests.of(form, filter)
                 .or(() -> MemoizedFilter.of(rows, filter))
-                .map(Prefilter::new);
+                .map(marker -> new Prefilter(marker, rows, filter));
     }
 
-    /** Returns the columns of the rows, followed by one that is 0 where a row cannot pass. */
-    Vector[] mark(ColumnRows rows) {
-        int count = rows.end();
-        if (pause > 0) {
-            pause--;
-            candidates.fill(1);
-        } else if (marker.mark(rows.columns(), count, candidates.open(count))) {
-            pause = sum(candidates.words(count), count) > count / 2 ? PAUSE_BATCHES : 0;
-        } else {
-            pause = PAUSE_BATCHES;
-            candidates.fill(1);
+    /** Returns the rows with the filter as a pending step, and a further column that is 0 where a row cannot pass. */
+    ColumnRows apply(ColumnRows rows) {
+        boolean isMarked = mark(rows.columns(), rows.end());
+        if (!isMarked) {
+            marks.fill(1);
         }
         Vector[] all = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
-        all[all.length - 1] = candidates;
-        return all;
+        all[all.length - 1] = marks;
+        return rows.with(all, isMarked ? marked : unmarked, rows.records());
+    }
+
+    private boolean mark(Vector[] columns, int count) {
+        if (pause > 0) {
+            pause--;
+            return false;
+        }
+        boolean isMarked = marker.mark(columns, count, marks.open(count));
+        if (!isMarked || (!marker.isExact() && sum(marks.words(count), count) > count / 2)) {
+            pause = PAUSE_BATCHES;
+        }
+        return isMarked;
     }
 
     private static long sum(long[] marks, int count) {

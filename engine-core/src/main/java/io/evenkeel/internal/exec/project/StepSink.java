@@ -65,7 +65,7 @@ public abstract sealed class StepSink implements ColumnSink {
             return next.acceptAll(computed);
         }
         return next.acceptAll(
-                columns.with(prefilter == null ? columns.columns() : prefilter.mark(columns), after, given));
+                prefilter == null ? columns.with(columns.columns(), after, given) : prefilter.apply(columns));
     }
 
     /** Plans the step. A function that only rearranges columns is not called, but changes the form of the rows. */
@@ -88,7 +88,7 @@ public abstract sealed class StepSink implements ColumnSink {
         List<RowWork.Step> all = new ArrayList<>(columns.steps());
         SerializablePredicate<Object> condition = step.condition();
         prefilter = condition == null ? null : Prefilter.of(columns, condition).orElse(null);
-        all.add(prefilter == null ? step.on(rows) : step.on(rows).markedBy(columns.columns().length));
+        all.add(step.on(rows));
         after = new PendingSteps(StepFusion.fitting(all));
         given = function == null ? rows : null;
     }

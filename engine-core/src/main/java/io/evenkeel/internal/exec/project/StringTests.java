@@ -61,6 +61,11 @@ final class StringTests implements Prefilter.Marker {
         return true;
     }
 
+    @Override
+    public boolean isExact() {
+        return false;
+    }
+
     private void evaluate(Decision node, Vector[] columns, int count, long[] into, int depth) {
         if (!(node instanceof Branch branch)) {
             Arrays.fill(into, 0, count, node == Outcome.FALSE ? 0 : 1);

@@ -110,6 +110,10 @@ public final class ScanBatch {
         capacity = size;
     }
 
+    int components() {
+        return layout.properties().size();
+    }
+
     /** Returns the writer of a component. */
     public ComponentWriter column(int component) {
         return vectors.root().property(component);

@@ -33,10 +33,7 @@ public final class ScanFilter {
     private final ScanBatch target;
     private final List<Decision> decisions;
 
-    /** The columns that the filters read; null for all. */
-    private final @Nullable BitSet columns;
-
-    private final Map<Integer, Boolean> readsByComponent = new HashMap<>();
+    private final BitSet componentsRead = new BitSet();
 
     /** Holds the components that are decoded first. */
     private final ScanBatch first;
@@ -62,7 +59,12 @@ public final class ScanFilter {
             read = ComponentReads.union(read, reads.components(predicates.get(i)));
         }
         this.filters = chain;
-        this.columns = read;
+        for (int component = 0; component < target.components(); component++) {
+            componentsRead.set(
+                    component,
+                    read == null
+                            || read.intersects(target.column(component).form().columns()));
+        }
     }
 
     /** Returns the filter of a sink, or null if it does not start with a pure one. */
@@ -114,12 +116,7 @@ public final class ScanFilter {
 
     /** Returns whether the filters read a component, or a part of it. */
     public boolean reads(int component) {
-        BitSet read = columns;
-        return read == null
-                || readsByComponent.computeIfAbsent(
-                        component,
-                        unknown ->
-                                read.intersects(target.column(component).form().columns()));
+        return componentsRead.get(component);
     }
 
     /** Returns whether selecting the next rows is expected to pay. */

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A filter on columns with few values returns the rows of a plain loop, and is not called for those that it has rejected before. */
+/** A filter on columns with few values returns the rows of a plain loop, and is not called again for values that it has seen. */
 @SuppressWarnings("NullAway") // components may be null
 final class MemoizedFilterTest {
 
@@ -30,6 +30,7 @@ final class MemoizedFilterTest {
         final List<Object> rows = new ArrayList<>();
         int sourceColumns;
         int ruledOut;
+        int selected;
 
         @Override
         public boolean accept(Object row) {
@@ -42,6 +43,7 @@ final class MemoizedFilterTest {
             for (int row = 0; columns.length > sourceColumns && row < batch.size(); row++) {
                 ruledOut += columns[sourceColumns].get(batch.place(row)) == 0 ? 1 : 0;
             }
+            selected += batch.steps().get(0).isSelection() ? batch.size() : 0;
             return batch.push(this);
         }
     }
@@ -106,6 +108,15 @@ final class MemoizedFilterTest {
                 assertThat(check(sales, filter)).isGreaterThan(ROWS / 2);
             }
         });
+    }
+
+    @Test
+    void rowsThatPassAreSelectedWithoutACall() throws Exception {
+        List<Sale> sales = sales(5, id -> 20_000);
+        SerializablePredicate<Sale> most = sale -> sale.weekday() != DayOfWeek.MONDAY;
+
+        assertThat(check(sales, most)).isBetween(ROWS / 10, ROWS / 5);
+        assertThat(filter(sales, most).selected).isGreaterThan(ROWS - ColumnRows.FEWEST_ROWS);
     }
 
     @Test
