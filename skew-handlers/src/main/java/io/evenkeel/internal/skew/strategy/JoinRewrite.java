@@ -89,8 +89,8 @@ final class JoinRewrite<K, V, W> {
     /** Tries a broadcast and then splitting, as far as each is legal. */
     private void auto() {
         if (Legality.mayCopy(type, Side.LEFT) || Legality.mayCopy(type, Side.RIGHT)) {
-            ByteSize threshold =
-                    StrategySettings.from(rewriting.configuration()).automaticThreshold();
+            ByteSize threshold = AutomaticBroadcast.of(rewriting.configuration(), rewriting.slots())
+                    .limit();
             take(new SkewStep.BroadcastSide(Optional.empty(), Optional.of(threshold)));
             take(Defaults.SPLIT);
         }

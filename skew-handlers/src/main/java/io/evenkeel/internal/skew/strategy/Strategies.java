@@ -17,9 +17,6 @@ import java.util.Optional;
 /** Hands the steps of a {@link Skew} to the strategies. Stateless. */
 public final class Strategies implements SkewStrategies {
 
-    /** Sides that differ by less are shuffled as fast. */
-    private static final int LEAST_RATIO = 8;
-
     @Override
     public <K, V, W> KeyedDataset<K, Object> join(
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> left, KeyedDataset<K, W> right, Skew skew) {
@@ -31,16 +28,11 @@ public final class Strategies implements SkewStrategies {
 
     @Override
     public Optional<Skew> broadcast(SkewRewriting rewriting, JoinType type, long left, long right) {
-        StrategySettings settings = StrategySettings.from(rewriting.configuration());
         Side small = right <= left ? Side.RIGHT : Side.LEFT;
-        long smaller = Math.min(left, right);
-        long larger = Math.max(left, right);
-        boolean pays = smaller <= settings.smallFiles().bytes()
-                && larger >= settings.largeFiles().bytes()
-                && smaller <= larger / LEAST_RATIO;
-        return pays && Legality.mayCopy(type, small)
-                ? Optional.of(Skew.broadcast(small, settings.automaticThreshold()))
-                : Optional.empty();
+        return AutomaticBroadcast.of(rewriting.configuration(), rewriting.slots())
+                .limit(Math.min(left, right), Math.max(left, right))
+                .filter(limit -> Legality.mayCopy(type, small))
+                .map(limit -> Skew.broadcast(small, limit));
     }
 
     @Override

@@ -8,15 +8,8 @@ import io.evenkeel.internal.config.Setting;
  * The defaults for rewriting skewed operations. Immutable.
  *
  * @param broadcastThreshold how much memory a side may take that is broadcast, as objects
- * @param smallFiles up to this size the files of a side are small
- * @param largeFiles from this size on those of the other side are large
  */
-public record StrategySettings(
-        ByteSize broadcastThreshold,
-        ByteSize smallFiles,
-        ByteSize largeFiles,
-        int filteredKeys,
-        ByteSize filteredFiles) {
+public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, ByteSize filteredFiles) {
 
     public static final Setting<ByteSize> BROADCAST_THRESHOLD = Setting.size(
             "evenkeel.skew.broadcast.threshold",
@@ -35,7 +28,8 @@ public record StrategySettings(
             new ByteSize(Long.MAX_VALUE),
             "Maximum size of the input files of a join side that is broadcast automatically, if"
                     + " those of the other side are much larger. For large files followed by a filter, the"
-                    + " size after filtering is estimated from a sample. 0b disables automatic broadcasts.");
+                    + " size after filtering is estimated from a sample. If it is not set, the limit rises with the heap"
+                    + " and the size of the other side. 0b disables automatic broadcasts.");
 
     public static final Setting<ByteSize> LARGE_FILES = Setting.size(
             "evenkeel.join.broadcast.minOtherFiles",
@@ -63,22 +57,9 @@ public record StrategySettings(
             new ByteSize(Long.MAX_VALUE),
             "Minimum size of the input files of the side to which a runtime filter is applied.");
 
-    /** The driver holds a side several times over: as results, as a hash table, and serialized. */
-    private static final int HEAP_PER_BROADCAST_BYTE = 16;
-
-    /**
-     * Returns the size limit of a broadcast that the program did not ask for: the threshold, or less on a small heap.
-     */
-    ByteSize automaticThreshold() {
-        return new ByteSize(
-                Math.min(broadcastThreshold.bytes(), Runtime.getRuntime().maxMemory() / HEAP_PER_BROADCAST_BYTE));
-    }
-
     public static StrategySettings from(Configuration configuration) {
         return new StrategySettings(
                 configuration.get(BROADCAST_THRESHOLD),
-                configuration.get(SMALL_FILES),
-                configuration.get(LARGE_FILES),
                 configuration.get(FILTERED_KEYS),
                 configuration.get(FILTERED_FILES));
     }
