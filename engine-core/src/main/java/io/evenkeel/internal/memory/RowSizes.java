@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Estimates the heap size of a stream of rows, by sampling: strings, byte arrays and boxes are measured one by one; of
  * other rows the first {@value #ALL_UP_TO} and then about one in {@value #ONE_IN}, at random distances, are measured by
- * {@link ObjectSizes}, and their mean stands for all of these.
+ * {@link ObjectSizes}. Their mean, in which each is weighted by the number of rows that it represents, stands for the others.
  *
  * <p>Error: with s rows sampled whose sizes have the coefficient of variation c, the sum is off by less than 4c/√s of
  * itself, except one time in sixteen (Chebyshev's inequality; for sizes that are about normal, one in fifteen
@@ -24,7 +24,8 @@ public final class RowSizes {
     private long flatBytes;
     private long others;
     private long sampled;
-    private long sampledBytes;
+    private long firstBytes;
+    private long laterBytes;
     private long untilNext;
 
     public RowSizes(ObjectSizes sizes) {
@@ -40,15 +41,22 @@ public final class RowSizes {
         }
         others++;
         if (untilNext-- <= 0) {
-            sampled++;
-            sampledBytes += sizes.of(row);
+            if (++sampled <= ALL_UP_TO) {
+                firstBytes += sizes.of(row);
+            } else {
+                laterBytes += sizes.of(row);
+            }
             untilNext = sampled < ALL_UP_TO ? 0 : random.nextLong(2L * ONE_IN - 1);
         }
     }
 
     /** Returns the estimated size of the rows added. */
     public long bytes() {
-        return flatBytes + (sampled == 0 ? 0 : (long) ((double) sampledBytes / sampled * others));
+        if (others <= ALL_UP_TO) {
+            return flatBytes + firstBytes;
+        }
+        double mean = (firstBytes + (double) ONE_IN * laterBytes) / (ALL_UP_TO + ONE_IN * (sampled - ALL_UP_TO));
+        return flatBytes + firstBytes + (long) (mean * (others - ALL_UP_TO));
     }
 
     /** Returns the number of sampled rows. */

@@ -149,6 +149,17 @@ final class RowSizesTest {
     }
 
     @Test
+    void aLargeRowAmongTheFirstIsNotTakenForTypical() {
+        RowSizes rows = new RowSizes(sizes);
+        rows.add(new Pair<>(0L, new byte[10_000_000]));
+        for (long i = 1; i < 100_000; i++) {
+            rows.add(new Pair<>(i, "a"));
+        }
+        long small = 100_000 * sizes.of(new Pair<>(1L, "a"));
+        assertThat(rows.bytes() - small).isBetween(10_000_000L, 21_000_000L);
+    }
+
+    @Test
     void largeCollectionsAreSampled() {
         List<Object> list = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
