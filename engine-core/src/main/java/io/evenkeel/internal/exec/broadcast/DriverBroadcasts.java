@@ -8,6 +8,7 @@ import io.evenkeel.internal.storage.EncryptedFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
 import java.io.IOException;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +27,7 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
     private static final int HEAP_PER_STORED_BYTE = 16;
 
     /** Some pieces of a value, and the number of all its pieces. */
-    public record Part(BroadcastValue value, int allPieces) {}
+    public record Part(BroadcastValue value, int allPieces) implements Serializable {}
 
     private sealed interface Stored {}
 

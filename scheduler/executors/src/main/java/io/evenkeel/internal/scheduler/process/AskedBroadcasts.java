@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.process;
 import io.evenkeel.internal.exec.broadcast.BroadcastChunk;
 import io.evenkeel.internal.exec.broadcast.BroadcastSource;
 import io.evenkeel.internal.exec.broadcast.BroadcastValue;
+import io.evenkeel.internal.exec.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.rpc.EndpointRef;
 import java.util.ArrayList;
@@ -22,16 +23,14 @@ record AskedBroadcasts(EndpointRef driver) implements BroadcastSource {
         CompletableFuture<@Nullable Object> next = ask(id, createdAt, 0);
         List<BroadcastChunk> pieces = new ArrayList<>();
         while (true) {
-            ToDriver.BroadcastPiece came =
-                    Objects.requireNonNull(ExecutorProtocol.awaitHere(next, ToDriver.BroadcastPiece.class));
+            DriverBroadcasts.Part came =
+                    Objects.requireNonNull(ExecutorProtocol.awaitHere(next, DriverBroadcasts.Part.class));
             int following = pieces.size() + 1;
-            if (following < came.pieces()) {
+            if (following < came.allPieces()) {
                 next = ask(id, createdAt, following);
             }
-            if (came.piece() != null) {
-                pieces.add(came.piece());
-            }
-            if (following >= came.pieces()) {
+            pieces.addAll(came.value().pieces());
+            if (following >= came.allPieces()) {
                 return new BroadcastValue(came.value().codec(), came.value().rawLength(), pieces);
             }
         }

@@ -10,7 +10,6 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.event.EventBus;
-import io.evenkeel.internal.exec.broadcast.BroadcastValue;
 import io.evenkeel.internal.exec.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.AccumulatorId;
@@ -290,13 +289,8 @@ public final class ProcessRunner extends DriverRunner {
         return idle;
     }
 
-    ToDriver.BroadcastPiece piece(ToDriver.AskBroadcast ask) {
-        DriverBroadcasts.Part part = broadcasts().fetch(ask.broadcast(), ask.createdAt(), ask.piece(), ask.piece() + 1);
-        BroadcastValue value = part.value();
-        return new ToDriver.BroadcastPiece(
-                new BroadcastValue(value.codec(), value.rawLength(), List.of()),
-                part.allPieces(),
-                value.pieces().isEmpty() ? null : value.pieces().get(0));
+    DriverBroadcasts.Part piece(ToDriver.AskBroadcast ask) {
+        return broadcasts().fetch(ask.broadcast(), ask.createdAt(), ask.piece(), ask.piece() + 1);
     }
 
     Map<AccumulatorId, Object> decoded(Map<AccumulatorId, EncodedRows> added) {

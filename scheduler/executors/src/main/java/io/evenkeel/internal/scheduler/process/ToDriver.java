@@ -4,8 +4,6 @@ import io.evenkeel.id.NodeId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.codec.EncodedRows;
-import io.evenkeel.internal.exec.broadcast.BroadcastChunk;
-import io.evenkeel.internal.exec.broadcast.BroadcastValue;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.scheduler.task.TaskFailure;
@@ -70,16 +68,6 @@ sealed interface ToDriver extends Serializable {
 
     /** Asks for a piece of a value that was broadcast. */
     record AskBroadcast(BroadcastId broadcast, String createdAt, int piece) implements ToDriver {}
-
-    /**
-     * A piece of a value that was broadcast: an answer.
-     *
-     * @param value what it is a piece of, without its pieces
-     * @param pieces how many there are
-     * @param piece null if there are none
-     */
-    record BroadcastPiece(
-            BroadcastValue value, int pieces, @Nullable BroadcastChunk piece) implements Serializable {}
 
     /** Asks whether a dataset is still persisted. */
     record IsKept(NodeId dataset) implements ToDriver {}
