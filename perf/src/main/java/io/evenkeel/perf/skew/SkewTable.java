@@ -25,37 +25,49 @@ public final class SkewTable {
     private SkewTable() {}
 
     /**
-     * Prints the table, and returns whether all results were right.
+     * A parsed command line.
      *
-     * @param arguments {@code --rows N}, {@code --cores A,B}, {@code --wall} and {@code --pairs N} for {@link WallTimes}, and parts of the names of the shapes to run
-     * @throws IllegalArgumentException if the arguments are wrong
+     * @param names parts of the names of the shapes to run
      */
-    public static boolean print(List<String> arguments, PrintStream out) throws IOException {
-        AtomicInteger rows = new AtomicInteger(2_000_000);
-        List<Integer> cores = new ArrayList<>(List.of(64, 1000));
-        AtomicInteger pairs = new AtomicInteger(8);
-        AtomicBoolean isWall = new AtomicBoolean();
-        List<String> names = new ArgumentParser()
-                .flag(() -> isWall.set(true), "--wall")
-                .option(value -> rows.set(number("--rows", value, 1_000)), "--rows")
-                .option(value -> pairs.set(number("--pairs", value, 2)), "--pairs")
-                .option(
-                        value -> {
-                            cores.clear();
-                            Stream.of(value.split(",", -1)).forEach(text -> cores.add(number("--cores", text, 1)));
-                        },
-                        "--cores")
-                .parse(arguments, operand -> {
-                    if (operand.startsWith("-")) {
-                        throw new IllegalArgumentException("skew has no option " + operand);
-                    }
-                });
+    public record Options(int rows, List<Integer> cores, boolean isWall, int pairs, List<String> names) {
+
+        /**
+         * Parses {@code --rows N}, {@code --cores A,B}, and {@code --wall} and {@code --pairs N} for {@link WallTimes}.
+         *
+         * @throws IllegalArgumentException if the arguments are wrong
+         */
+        public static Options parse(List<String> arguments) {
+            AtomicInteger rows = new AtomicInteger(2_000_000);
+            List<Integer> cores = new ArrayList<>(List.of(64, 1000));
+            AtomicInteger pairs = new AtomicInteger(8);
+            AtomicBoolean isWall = new AtomicBoolean();
+            List<String> names = new ArgumentParser()
+                    .flag(() -> isWall.set(true), "--wall")
+                    .option(value -> rows.set(number("--rows", value, 1_000)), "--rows")
+                    .option(value -> pairs.set(number("--pairs", value, 2)), "--pairs")
+                    .option(
+                            value -> {
+                                cores.clear();
+                                Stream.of(value.split(",", -1)).forEach(text -> cores.add(number("--cores", text, 1)));
+                            },
+                            "--cores")
+                    .parse(arguments, operand -> {
+                        if (operand.startsWith("-")) {
+                            throw new IllegalArgumentException("skew has no option " + operand);
+                        }
+                    });
+            return new Options(rows.get(), cores, isWall.get(), pairs.get(), names);
+        }
+    }
+
+    /** Prints the table, and returns whether all results were right. */
+    public static boolean print(Options options, PrintStream out) throws IOException {
         Path directory = Files.createTempDirectory("evenkeel-skew");
         try {
-            SkewedData data = new SkewedData(rows.get());
-            return isWall.get()
-                    ? new WallTimes(data, pairs.get(), directory, out).print(names)
-                    : print(data, cores, names, directory, out);
+            SkewedData data = new SkewedData(options.rows());
+            return options.isWall()
+                    ? new WallTimes(data, options.pairs(), directory, out).print(options.names())
+                    : print(data, options.cores(), options.names(), directory, out);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -70,7 +70,9 @@ public final class PerfCommand implements Command {
         }
         try {
             if (!arguments.isEmpty() && arguments.get(0).equals("skew")) {
-                return SkewTable.print(arguments.subList(1, arguments.size()), streams.out()) ? DONE : FAILED;
+                return SkewTable.print(SkewTable.Options.parse(arguments.subList(1, arguments.size())), streams.out())
+                        ? DONE
+                        : FAILED;
             }
             PerfOptions options = PerfOptions.parse(arguments);
             if (options.action().equals("list")) {

@@ -17,7 +17,7 @@ final class SkewTableTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
         boolean isRight = SkewTable.print(
-                List.of("--rows", "50000", "--cores", "12", "join-then-sum"),
+                SkewTable.Options.parse(List.of("--rows", "50000", "--cores", "12", "join-then-sum")),
                 new PrintStream(bytes, true, StandardCharsets.UTF_8));
 
         assertThat(isRight).isTrue();
@@ -27,7 +27,7 @@ final class SkewTableTest {
     @Test
     void wrongArgumentsAreRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SkewTable.print(List.of("--cores", "0"), System.out))
+                .isThrownBy(() -> SkewTable.Options.parse(List.of("--cores", "0")))
                 .withMessageContaining("--cores needs an integer of at least 1");
     }
 }

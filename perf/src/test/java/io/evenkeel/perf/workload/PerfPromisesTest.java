@@ -1,6 +1,7 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.internal.command.CommandStreams;
+import io.evenkeel.perf.skew.SkewTable;
 import io.evenkeel.testing.promise.CommandPromises;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PerfPromisesTest {
 
     private static final String COMMAND = "perf";
+    private static final List<String> SKEW_CALLS = List.of(
+            "skew", "skew join", "skew --rows 1000", "skew --cores 2,64", "skew --wall", "skew --wall --pairs 3");
 
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
@@ -26,6 +29,7 @@ class PerfPromisesTest {
 
         new CommandPromises("perf")
                 .with(COMMAND, List.of("run W1", "compare W1", "report", "list"), PerfPromisesTest::isTaken)
+                .with(COMMAND, SKEW_CALLS, PerfPromisesTest::isTaken)
                 .with(COMMAND, flags, flag -> isTaken(withAction(flag)))
                 .withExitCode(COMMAND, done, "when it is done")
                 .withExitCode(COMMAND, run("--unknown"), "when it is called wrongly")
@@ -47,7 +51,11 @@ class PerfPromisesTest {
 
     private static boolean isTaken(List<String> arguments) {
         try {
-            PerfOptions.parse(arguments);
+            if (arguments.get(0).equals("skew")) {
+                SkewTable.Options.parse(arguments.subList(1, arguments.size()));
+            } else {
+                PerfOptions.parse(arguments);
+            }
             return true;
         } catch (IllegalArgumentException e) {
             return false;
