@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
@@ -43,11 +44,10 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, List<RowWork.
         }
     }
 
-    /** The selected positions ascend, so they have no gaps if the last is as far from the first as their number says. */
     private static void copyDoubles(Vector column, PrimitiveKind kind, RowValues into, int input) {
         int[] positions = into.positions;
         int count = into.size;
-        if (count > 0 && positions[count - 1] - positions[0] == count - 1 && !column.isConstant()) {
+        if (Positions.areConsecutive(positions, 0, count) && !column.isConstant()) {
             kind.toDoubles(column.words(positions[0] + count), positions[0], count, into.doubles(input));
         } else {
             column.gather(positions, 0, count, into.scratch());

@@ -26,7 +26,7 @@ public final class Positions {
     }
 
     /** Returns true only if {@code positions[from..to)} are consecutive and not empty. Large positions yield false. */
-    static boolean areConsecutive(int[] positions, int from, int to) {
+    public static boolean areConsecutive(int[] positions, int from, int to) {
         if (from >= to) {
             return false;
         }
