@@ -124,7 +124,7 @@ public final class SnappyBlock {
             } else {
                 int copy = COPIES[tag];
                 length = copy & 0xFF;
-                back = copy >>> 8 | (head >>> 8 & ~(-1 << Byte.SIZE * kind));
+                back = copy >>> 8 | (head >>> 8 & ~(-1 << (Byte.SIZE * kind)));
                 from += kind;
             }
             if (back >= length) {

@@ -30,6 +30,9 @@ final class DecompressedFeed implements ByteFeed {
             if (unpacked == null) {
                 buffered.mark(1);
                 if (buffered.read() < 0) {
+                    if (packing == Packing.SNAPPY) {
+                        return -1; // snappy-java writes no byte for an empty stream of Hadoop blocks
+                    }
                     throw new DamagedFileException("ends before its first byte");
                 }
                 buffered.reset();

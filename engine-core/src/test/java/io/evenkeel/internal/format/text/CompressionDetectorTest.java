@@ -55,6 +55,12 @@ class CompressionDetectorTest {
         }
     }
 
+    @Test
+    void onlyASnappyFileMayHaveNoBytes() throws Exception {
+        assertThat(read("a.snappy", new byte[0])).isEmpty();
+        assertRefused("a.zst", new byte[0], ErrorCode.MALFORMED_INPUT, "first byte");
+    }
+
     /** Longer than what is looked at to find out how a file is packed. */
     @Test
     void longFilesAreReadInEveryForm() throws Exception {
