@@ -11,7 +11,6 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
-import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.UnionNode;
 import java.util.HashSet;
 import java.util.List;
@@ -61,12 +60,7 @@ final class BroadcastSmallSide extends OptionalRule {
                 request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
         return NodeCopies.rewriteUp(nodes, (node, inputs) -> {
-            boolean isCandidate = JoinDecisions.shuffleJoinType(node)
-                            .filter(type -> type.givesPairs()
-                                    || ((ReduceNode) node).operator() instanceof ReduceOperator.ConditionalJoin)
-                            .isPresent()
-                    && joins.of(node).isEmpty();
-            if (!isCandidate) {
+            if (!JoinDecisions.isShuffleJoin(node) || joins.of(node).isPresent()) {
                 return copies.withInputs(node, inputs);
             }
             Optional<PlanNode> replaced;

@@ -86,6 +86,9 @@ class BroadcastSmallSideTest {
                 assertThat(joined.count()).isEqualTo(pairs);
                 assertThat(left.leftOuterJoin(right).count()).isEqualTo(pairs + alone);
                 assertThat(right.join(left).count()).isEqualTo(pairs);
+                assertThat(left.semiJoin(right).count()).isEqualTo(sales.size() - alone);
+                assertThat(left.antiJoin(right).count()).isEqualTo(alone);
+                assertThat(left.subtractByKey(right).count()).isEqualTo(alone);
                 assertThat(cluster.events(EngineEvent.WriterChosen.class))
                         .as("what was shuffled")
                         .isEmpty();
