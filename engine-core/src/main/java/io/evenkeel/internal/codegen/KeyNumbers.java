@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Packs the words of the columns that a pure key function reads into one number. Equal numbers mean equal keys, so the
@@ -41,8 +42,18 @@ public final class KeyNumbers {
         this.bits = bits;
     }
 
-    /** Returns a numbering for some columns; empty if they need more than 64 bits or hold mostly distinct objects. */
-    public static Optional<KeyNumbers> of(BitSet components, RowForm form, Vector[] columns, int rows) {
+    /**
+     * Returns a numbering for some columns; empty if they need more than {@code maxBits} or hold mostly distinct objects. It has spare
+     * bits if they fit.
+     */
+    public static Optional<KeyNumbers> of(BitSet components, RowForm form, Vector[] columns, int rows, int maxBits) {
+        return of(components, form, columns, rows, KeyNumbers::withRoom)
+                .filter(numbers -> numbers.bits <= maxBits)
+                .or(() -> of(components, form, columns, rows, bits -> bits).filter(numbers -> numbers.bits <= maxBits));
+    }
+
+    private static Optional<KeyNumbers> of(
+            BitSet components, RowForm form, Vector[] columns, int rows, IntUnaryOperator padded) {
         Class<?>[] types = form.types();
         List<Part> parts = new ArrayList<>();
         int shift = 0;
@@ -54,11 +65,11 @@ public final class KeyNumbers {
                 return Optional.empty();
             }
             Class<?> type = types[component];
-            int bits = Math.min(widthOf(type), withRoom(bitsOf(column, type, rows)));
+            int bits = Math.min(widthOf(type), padded.applyAsInt(bitsOf(column, type, rows)));
             parts.add(new Part(component, type, bits, shift, column.dictionary()));
             shift += bits;
         }
-        return shift <= Long.SIZE ? Optional.of(new KeyNumbers(parts, shift)) : Optional.empty();
+        return Optional.of(new KeyNumbers(parts, shift));
     }
 
     /** Adds spare bits, unless that alone would exceed {@link #FEW_BITS}. */

@@ -60,9 +60,9 @@ public final class ColumnWork {
             return Optional.empty();
         }
         Reads key = rows.records().reads().of(work.key());
+        int maxBits = key.given() == Object.class ? Long.SIZE : KeyNumbers.FEW_BITS;
         return key.components() != null && key.isPure()
-                ? KeyNumbers.of(key.components(), rows.records().form(), rows.columns(), rows.end())
-                        .filter(found -> key.given() == Object.class || found.bits() <= KeyNumbers.FEW_BITS)
+                ? KeyNumbers.of(key.components(), rows.records().form(), rows.columns(), rows.end(), maxBits)
                 : Optional.empty();
     }
 

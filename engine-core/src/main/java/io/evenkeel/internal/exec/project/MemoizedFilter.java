@@ -67,7 +67,7 @@ final class MemoizedFilter implements Prefilter.Marker {
     }
 
     private static Optional<KeyNumbers> number(RecordLoops records, BitSet read, Vector[] columns, int count) {
-        return KeyNumbers.of(read, records.form(), columns, count).filter(numbers -> numbers.bits() <= MAX_BITS);
+        return KeyNumbers.of(read, records.form(), columns, count, MAX_BITS);
     }
 
     @Override

@@ -100,6 +100,7 @@ final class MemoizedFilterTest {
                 sale -> sale.day() == null || sale.day().getDayOfMonth() == 13,
                 sale -> sale.day() != null && sale.day().getMonthValue() == 2 && sale.isPaid(),
                 sale -> sale.weekday() == DayOfWeek.MONDAY,
+                sale -> sale.day() != null && sale.day().getDayOfWeek() == sale.weekday(),
                 sale -> sale.shop() != null && sale.shop().charAt(sale.shop().length() - 1) == '7',
                 sale -> sale.shop() == null && sale.weekday() != DayOfWeek.SUNDAY);
         Seeds.each("MemoizedFilterTest#filtersOnDatesEnumsAndRepeatedStringsAreMemoized", 3, seed -> {
