@@ -44,7 +44,7 @@ public final class LambdaAnalyzer {
             Comparator.class, "compare");
 
     /** A function that holds more values is analysed each time, so that the cache retains no user data to speak of. */
-    private static final int MAX_CACHED_VALUES = 32;
+    private static final int MAX_CACHED_VALUES = 128;
 
     /** Every task analyses its own copy of a function. Copies with equal keys have the same code and immutable values. */
     private static final ClassScopedCache<Analysis> ANALYSES = new ClassScopedCache<>();

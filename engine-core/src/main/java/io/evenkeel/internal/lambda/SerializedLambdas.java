@@ -8,6 +8,20 @@ import java.util.Optional;
 /** Describes serialisable lambdas and method references. Stateless. */
 public final class SerializedLambdas {
 
+    /** Every task describes each of its functions several times, and the reflective lookup costs more than the call. */
+    private static final ClassValue<Optional<Method>> WRITE_REPLACE = new ClassValue<>() {
+        @Override
+        protected Optional<Method> computeValue(Class<?> type) {
+            try {
+                Method method = type.getDeclaredMethod("writeReplace");
+                method.setAccessible(true);
+                return Optional.of(method);
+            } catch (NoSuchMethodException | InaccessibleObjectException | SecurityException e) {
+                return Optional.empty();
+            }
+        }
+    };
+
     private SerializedLambdas() {}
 
     /** Returns the implementation and the captured values of a lambda; empty for any other object. */
@@ -16,13 +30,12 @@ public final class SerializedLambdas {
         if (!type.isHidden() || !type.isSynthetic()) {
             return Optional.empty();
         }
+        Optional<Method> writeReplace = WRITE_REPLACE.get(type);
         try {
-            Method writeReplace = type.getDeclaredMethod("writeReplace");
-            writeReplace.setAccessible(true);
-            return writeReplace.invoke(function) instanceof SerializedLambda lambda
+            return writeReplace.isPresent() && writeReplace.get().invoke(function) instanceof SerializedLambda lambda
                     ? Optional.of(lambda)
                     : Optional.empty();
-        } catch (ReflectiveOperationException | InaccessibleObjectException | SecurityException e) {
+        } catch (ReflectiveOperationException e) {
             return Optional.empty();
         }
     }
