@@ -166,7 +166,7 @@ public final class Row implements Serializable {
 
     /** Returns this row with another type and value for a column, or with a new last column. */
     public Row with(String column, ColumnType type, @Nullable Object value) {
-        Schema changed = schema.with(column, type);
+        Schema changed = schema.derived(Arrays.asList("with", column, type), () -> schema.with(column, type));
         return with(changed, changed.indexOf(column), value);
     }
 
@@ -178,17 +178,19 @@ public final class Row implements Serializable {
 
     /** Returns a row of some columns, in the given order. */
     public Row select(String... columns) {
-        return projected(schema.select(columns));
+        return projected(
+                schema.derived(List.of("select", Arrays.asList(columns.clone())), () -> schema.select(columns)));
     }
 
     /** Returns this row without some of its columns. */
     public Row drop(String... columns) {
-        return projected(schema.drop(columns));
+        return projected(schema.derived(List.of("drop", Arrays.asList(columns.clone())), () -> schema.drop(columns)));
     }
 
     /** Returns this row with another name for a column. */
     public Row rename(String column, String newName) {
-        return new Row(schema.rename(column, newName), values);
+        return new Row(
+                schema.derived(Arrays.asList("rename", column, newName), () -> schema.rename(column, newName)), values);
     }
 
     private Row projected(Schema part) {
