@@ -33,12 +33,14 @@ final class RowConversions {
 
     private static TableLayout layout(Dataset<?> rows, CallSite site) {
         List<?> sample = rows.take(site, SAMPLED_ROWS);
-        if (sample.isEmpty()) {
-            throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    site + ": the dataset has no rows that show its columns; declare them with toRows(schema)");
+        if (!sample.isEmpty()) {
+            return TableLayout.ofAll(sample);
         }
-        return TableLayout.ofAll(sample);
+        return SchemaLineage.ofRowClass(rows.node)
+                .map(TableLayout::byName)
+                .orElseThrow(() -> new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        site + ": the dataset has no rows that show its columns; declare them with toRows(schema)"));
     }
 
     static Dataset<Row> toRows(Dataset<?> rows, CallSite site) {

@@ -3,6 +3,7 @@ package io.evenkeel.parquet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
@@ -177,6 +178,31 @@ class SchemaRoundTripTest {
                 .saveRecords();
         assertThat(ParquetFiles.read(session, path("none")).schema()).isEqualTo(schema);
         assertThatThrownBy(() -> none.map(row -> row.drop("amount")).schema()).hasMessageContaining("toRows(schema)");
+    }
+
+    record City(String name, int people) {}
+
+    record Size(long people) {}
+
+    record Total(String name, long cities) {}
+
+    @Test
+    void anEmptyResultHasTheColumnsOfItsClass() {
+        ParquetFiles.write(session.of(List.of(new City("Bern", 1))), path("cities"))
+                .saveRecords(City.class);
+        Dataset<City> cities = ParquetFiles.read(session, path("cities")).records(City.class);
+        Dataset<City> none = cities.filter(city -> city.people() > 5);
+
+        assertThat(none.toRows().count()).isZero();
+        assertThat(none.schema()).isEqualTo(cities.schema());
+        assertThat(cities.antiJoin(cities, City::name, City::name).schema()).isEqualTo(cities.schema());
+        assertThat(none.map(city -> new Size(city.people())).schema()).isEqualTo(Schema.of(Size.class));
+        assertThat(none.aggregateBy(FieldAggregators.key(City::name), FieldAggregators.count(), Total::new)
+                        .schema())
+                .isEqualTo(Schema.of(Total.class));
+        assertThat(none.describe().count()).isEqualTo(2);
+        ParquetFiles.write(none, path("no cities")).saveRecords();
+        assertThat(ParquetFiles.read(session, path("no cities")).schema()).isEqualTo(cities.schema());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.error.EngineException;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.aggregate.Combiner;
@@ -12,6 +13,7 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.ResampleOperator;
+import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.SampleOperator;
 import io.evenkeel.internal.exec.operator.TopOperator;
 import io.evenkeel.internal.lambda.FieldType;
@@ -30,6 +32,7 @@ import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.RowProducer;
 import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -68,10 +71,23 @@ public final class SchemaLineage {
     /** Stands for the unknown schemas of the rows that a function returns, whose numbers may have any class and scale. */
     private static final Schema PLACEHOLDER = Schema.of().with("placeholder", ColumnType.ANY);
 
-    private final boolean usesPlaceholders;
+    /** What has a schema besides the rows that are proven to be {@link Row}s. */
+    private enum Scope {
+        PROVEN,
+        PLACEHOLDERS,
+        ROW_CLASSES
+    }
 
-    private SchemaLineage(boolean usesPlaceholders) {
-        this.usesPlaceholders = usesPlaceholders;
+    private final Scope scope;
+
+    private SchemaLineage(Scope scope) {
+        this.scope = scope;
+    }
+
+    /** Returns the schema of the class that a reader or a function has declared for the rows of a plan. */
+    public static Optional<Schema> ofRowClass(PlanNode root) {
+        List<Schema> schemas = new SchemaLineage(Scope.ROW_CLASSES).follow(root);
+        return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
     }
 
     /** Returns the schema if the rows of a plan are proven to be {@link Row}s that all have it. */
@@ -82,7 +98,7 @@ public final class SchemaLineage {
 
     /** Returns distinct schemas such that each row of a plan is proven to have one of them, or else an empty list. */
     public static List<Schema> possible(PlanNode root) {
-        return new SchemaLineage(false).follow(root);
+        return new SchemaLineage(Scope.PROVEN).follow(root);
     }
 
     /**
@@ -90,7 +106,9 @@ public final class SchemaLineage {
      * empty list if the plan is not proven to have {@link Row}s.
      */
     public static List<Schema> withPlaceholders(PlanNode root) {
-        return new SchemaLineage(false).hasOrigin(root) ? new SchemaLineage(true).follow(root) : List.of();
+        return new SchemaLineage(Scope.PROVEN).hasOrigin(root)
+                ? new SchemaLineage(Scope.PLACEHOLDERS).follow(root)
+                : List.of();
     }
 
     /** Returns what a checkpoint of a plan must keep of its lineage; empty if it is not proven to have {@link Row}s. */
@@ -148,8 +166,8 @@ public final class SchemaLineage {
     private Known of(PlanNode node, List<Known> inputs) {
         if (node instanceof SourceNode source) {
             return Known.of(source.schemas()
-                    .map(kept -> usesPlaceholders ? kept.withPlaceholders() : kept.possible())
-                    .orElseGet(() -> source.source().schema().stream().toList()));
+                    .map(kept -> scope == Scope.PLACEHOLDERS ? kept.withPlaceholders() : kept.possible())
+                    .orElseGet(() -> read(source.source())));
         } else if (node instanceof PipeNode pipe) {
             return piped(pipe.operator(), inputs.get(0));
         } else if (node instanceof ExchangeNode exchange) {
@@ -247,6 +265,30 @@ public final class SchemaLineage {
         } else if (function instanceof MixedRowProducer rows) {
             return rows.schemas();
         }
-        return usesPlaceholders && FieldType.of(function).type() == Row.class ? List.of(PLACEHOLDER) : List.of();
+        if (scope == Scope.PROVEN) {
+            return List.of();
+        }
+        Class<?> type = FieldType.of(function).type();
+        if (scope == Scope.PLACEHOLDERS) {
+            return type == Row.class ? List.of(PLACEHOLDER) : List.of();
+        }
+        return type.isRecord() && type != Pair.class ? ofClass(type) : List.of();
+    }
+
+    private List<Schema> read(RowSource<?> source) {
+        return source.schema()
+                .map(List::of)
+                .or(() -> source.rowClass()
+                        .filter(type -> scope == Scope.ROW_CLASSES)
+                        .map(type -> ofClass(type.type())))
+                .orElse(List.of());
+    }
+
+    private static List<Schema> ofClass(Class<?> type) {
+        try {
+            return List.of(Schema.of(type));
+        } catch (EngineException e) {
+            return List.of(); // no format stores it, which matters only if it is the class of the result
+        }
     }
 }

@@ -9,8 +9,8 @@ import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.PrunedFiles;
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -134,10 +134,10 @@ public final class ParquetSource<R> implements FileSource<R> {
     }
 
     @Override
-    public Optional<Schema> schema() {
+    public Optional<RowClass> rowClass() {
         return (shape instanceof FilteredShape<R> filtered ? filtered.shape() : shape)
                         instanceof RowShape.OfRecords<R> records
-                ? records.rows().schema()
+                ? Optional.of(records.rows())
                 : Optional.empty();
     }
 

@@ -9,7 +9,6 @@ import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
@@ -67,8 +66,8 @@ final class TableSource<R> implements FileSource<R> {
     }
 
     @Override
-    public Optional<Schema> schema() {
-        return Optional.ofNullable(rows.rowClass()).flatMap(RowClass::schema);
+    public Optional<RowClass> rowClass() {
+        return Optional.ofNullable(rows.rowClass());
     }
 
     @Override

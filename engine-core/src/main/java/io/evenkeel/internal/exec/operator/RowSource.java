@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Schema;
 import java.io.Serializable;
@@ -28,9 +29,14 @@ public interface RowSource<T> extends Serializable {
         return Optional.empty();
     }
 
+    /** Returns the class or schema that its rows were declared with. */
+    default Optional<RowClass> rowClass() {
+        return Optional.empty();
+    }
+
     /** Returns the schema, if its rows are {@link io.evenkeel.record.Row}s that all have it. */
     default Optional<Schema> schema() {
-        return Optional.empty();
+        return rowClass().flatMap(RowClass::schema);
     }
 
     /** Returns the class of its rows, if they are read in column batches whenever their class allows it. */

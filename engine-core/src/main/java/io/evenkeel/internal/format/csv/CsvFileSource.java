@@ -9,8 +9,8 @@ import io.evenkeel.internal.format.file.FileSplit;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.PrunedFiles;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -97,10 +97,10 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
-    public Optional<Schema> schema() {
+    public Optional<RowClass> rowClass() {
         return (maker instanceof FilteredRowMapper<R> filtered ? filtered.maker() : maker)
                         instanceof CsvRecordMapper<R> records
-                ? records.rows().schema()
+                ? Optional.of(records.rows())
                 : Optional.empty();
     }
 

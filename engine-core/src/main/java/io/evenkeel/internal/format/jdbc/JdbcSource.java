@@ -7,7 +7,6 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -81,10 +80,8 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
     }
 
     @Override
-    public Optional<Schema> schema() {
-        return maker instanceof ResultSetMapper.OfRecords<R> records
-                ? records.type().schema()
-                : Optional.empty();
+    public Optional<RowClass> rowClass() {
+        return maker instanceof ResultSetMapper.OfRecords<R> records ? Optional.of(records.type()) : Optional.empty();
     }
 
     @Override

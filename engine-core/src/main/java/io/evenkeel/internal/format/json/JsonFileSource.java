@@ -17,7 +17,6 @@ import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -156,8 +155,8 @@ public final class JsonFileSource<R> implements FileSource<R> {
     }
 
     @Override
-    public Optional<Schema> schema() {
-        return type == null ? Optional.empty() : type.schema();
+    public Optional<RowClass> rowClass() {
+        return Optional.ofNullable(type);
     }
 
     @Override
