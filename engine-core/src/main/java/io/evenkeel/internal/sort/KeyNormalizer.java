@@ -3,7 +3,9 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
@@ -94,7 +96,7 @@ final class KeyNormalizer {
             }
             case LOGICAL ->
                 type.type() == BigDecimal.class
-                        ? (keys, row, out) -> writeDecimal(decimal(keys, column, row), out)
+                        ? (keys, row, out) -> writeDecimal(keys, column, row, out)
                         : parts(type, column);
             case PARTS ->
                 type.type().isRecord() && !Comparable.class.isAssignableFrom(type.type()) ? parts(type, column) : null;
@@ -159,7 +161,23 @@ final class KeyNormalizer {
     }
 
     private static void writeString(Vector column, int row, ByteWriter out) {
-        writeChars((String) Objects.requireNonNull(column.dictionary().decode((int) column.get(row))), out);
+        Dictionary strings = column.dictionary();
+        int id = (int) column.get(row);
+        int from = strings.start(id);
+        int length = strings.length(id);
+        if (!Utf8Strings.isAscii(strings.array(), from, from + length)) {
+            writeChars((String) Objects.requireNonNull(strings.decode(id)), out);
+            return;
+        }
+        int start = out.skip(length + 1);
+        increment(strings.array(), from, out.array(), start, length);
+        out.array()[start + length] = 0;
+    }
+
+    private static void increment(byte[] source, int from, byte[] target, int start, int length) {
+        for (int i = 0; i < length; i++) {
+            target[start + i] = (byte) (source[from + i] + 1);
+        }
     }
 
     private static void writeChars(String text, ByteWriter out) {
@@ -176,28 +194,29 @@ final class KeyNormalizer {
         out.writeByte(0);
     }
 
-    private static BigDecimal decimal(Batch keys, int column, int row) {
+    private static void writeDecimal(Batch keys, int column, int row, ByteWriter out) {
         long unscaled = keys.column(column).get(row);
-        Object large = unscaled == 0 ? keys.column(column + 2).value(row) : null;
-        return large == null
-                ? BigDecimal.valueOf(unscaled, (int) keys.column(column + 1).get(row))
-                : (BigDecimal) large;
+        if (unscaled == 0 && keys.column(column + 2).value(row) instanceof BigDecimal large) {
+            writeDecimal(large.signum(), large.unscaledValue().abs().toString(), large.scale(), out);
+        } else {
+            int scale = (int) keys.column(column + 1).get(row);
+            writeDecimal(Long.signum(unscaled), Long.toString(Math.abs(unscaled)), scale, out);
+        }
     }
 
-    private static void writeDecimal(BigDecimal value, ByteWriter out) {
-        out.writeByte(value.signum() + 1);
-        if (value.signum() == 0) {
+    private static void writeDecimal(int signum, String digits, int scale, ByteWriter out) {
+        out.writeByte(signum + 1);
+        if (signum == 0) {
             return;
         }
         int start = out.position();
-        String digits = value.unscaledValue().abs().toString();
         int length = digits.length();
         while (digits.charAt(length - 1) == '0') {
             length--;
         }
-        writeWord(((long) digits.length() - value.scale()) ^ Long.MIN_VALUE, out);
+        writeWord(((long) digits.length() - scale) ^ Long.MIN_VALUE, out);
         writeChars(digits.substring(0, length), out);
-        if (value.signum() < 0) {
+        if (signum < 0) {
             invert(out, start);
         }
     }
