@@ -18,6 +18,7 @@ import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
+import io.evenkeel.internal.exec.aggregate.Selection;
 import io.evenkeel.internal.lambda.ElementAt;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
@@ -72,7 +73,7 @@ public final class FieldAggregators {
 
     /**
      * Counts the distinct values of a field, compared as by {@link #key}. The values of one group must fit in memory, except
-     * for the first such column of {@code Dataset.aggregateBy} and for the only aggregator of an unpartitioned {@code
+     * for a column of {@code Dataset.aggregateBy} and for the only aggregator of an unpartitioned {@code
      * KeyedDataset}, which spill.
      */
     public static <V> Aggregator<V, Long> countDistinct(SerializableFunction<? super V, ?> field) {
@@ -213,23 +214,21 @@ public final class FieldAggregators {
      */
     public static <V, R, C extends Comparable<? super C>> Aggregator<V, R> minBy(
             SerializableFunction<? super V, ? extends R> field, SerializableFunction<? super V, ? extends C> order) {
-        return FieldAggregators.<V, Pair<C, R>, R>selecting(
-                value -> candidate(order.apply(value), field.apply(value)),
-                (best, next) -> best == null || (next != null && next.key().compareTo(best.key()) < 0) ? next : best,
-                best -> best == null ? null : ((Pair<?, ?>) best).value());
+        return extreme(field, order, false);
     }
 
     /** Works like {@link #minBy} for the row in which {@code order} is largest. */
     public static <V, R, C extends Comparable<? super C>> Aggregator<V, R> maxBy(
             SerializableFunction<? super V, ? extends R> field, SerializableFunction<? super V, ? extends C> order) {
-        return FieldAggregators.<V, Pair<C, R>, R>selecting(
-                value -> candidate(order.apply(value), field.apply(value)),
-                (best, next) -> best == null || (next != null && next.key().compareTo(best.key()) > 0) ? next : best,
-                best -> best == null ? null : ((Pair<?, ?>) best).value());
+        return extreme(field, order, true);
     }
 
-    private static <C, R> Pair<C, R> candidate(C order, R field) {
-        return order == null || field == null ? null : new Pair<>(order, field);
+    private static <V, R> Aggregator<V, R> extreme(
+            SerializableFunction<? super V, ?> field, SerializableFunction<? super V, ?> order, boolean isMax) {
+        return builtIn(
+                (V value) -> new Pair<>(order.apply(value), field.apply(value)),
+                new Selection.Extreme(isMax).combiner(),
+                best -> best == null ? null : ((Pair<?, ?>) best).value());
     }
 
     private static <V, C, R> Aggregator<V, R> selecting(

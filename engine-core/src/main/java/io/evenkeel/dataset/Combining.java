@@ -6,7 +6,6 @@ import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.DistinctSet;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
-import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.exec.group.CollectedValues;
@@ -38,7 +37,7 @@ final class Combining {
                 row -> row.key().key();
         KeyedDataset<K, Object> partial = KeyedDataset.projected(
                 rows.session, combined.node, site, key, new Projections.PairValue<Pair<K, Long>, Object>());
-        Combiner<Object, Object> merging = merging(combiner);
+        Combiner<Object, Object> merging = Combiners.merging(combiner);
         return partial.reduced(site, new ReduceOperator.Aggregate(merging), Optional.of(merging));
     }
 
@@ -85,11 +84,6 @@ final class Combining {
     static <K, V, C> KeyedDataset<K, C> afterwards(
             KeyedDataset<K, V> rows, CallSite site, Combiner<Object, Object> combiner) {
         KeyedDataset<K, Object> single = rows.mapped(site, value -> combiner.create(value));
-        return single.reduced(site, new ReduceOperator.Aggregate(merging(combiner)), Optional.empty());
-    }
-
-    /** Returns a combiner that merges partial results. */
-    static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
-        return Combiners.untyped(new ObjectCombiner<>(part -> part, combiner::merge, combiner::merge));
+        return single.reduced(site, new ReduceOperator.Aggregate(Combiners.merging(combiner)), Optional.empty());
     }
 }

@@ -8,9 +8,7 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
-import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
@@ -31,22 +29,17 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Plans {@code aggregateBy}. The key columns become one key of nested pairs, and the aggregators one combiner. Immutable.
- *
- * <p>A distinct count would keep all values of a group in one state, which cannot spill. So the rows are first
- * aggregated by the key and the counted field, and a second aggregation counts these groups and merges the other states.
  */
 final class GroupedColumns {
 
-    private static final SerializableFunction<Object, Object> KEY = Projections.untyped(new Projections.PairKey<>());
-    private static final SerializableFunction<Object, Object> VALUE =
-            Projections.untyped(new Projections.PairValue<>());
+    static final SerializableFunction<Object, Object> KEY = Projections.untyped(new Projections.PairKey<>());
+    static final SerializableFunction<Object, Object> VALUE = Projections.untyped(new Projections.PairValue<>());
 
     private final EngineSession session;
     private final CallSite site;
@@ -129,7 +122,7 @@ final class GroupedColumns {
     }
 
     /** Returns the function from a pair whose key has some fields to one of them. */
-    private static SerializableFunction<Object, Object> keyAt(int index, int count) {
+    static SerializableFunction<Object, Object> keyAt(int index, int count) {
         SerializableFunction<Object, Object> remaining = KEY;
         for (int i = 0; i < index; i++) {
             remaining = then(remaining, VALUE);
@@ -137,11 +130,11 @@ final class GroupedColumns {
         return index == count - 1 ? remaining : then(remaining, KEY);
     }
 
-    private static SerializableFunction<Object, Object> element(int index) {
+    static SerializableFunction<Object, Object> element(int index) {
         return new StateFunction(new ElementAt(index));
     }
 
-    private static PartsCombiner.Part counting() {
+    static PartsCombiner.Part counting() {
         return new PartsCombiner.Part(SameValue.function(), Combiners.untyped(Combiners.counting()));
     }
 
@@ -150,8 +143,9 @@ final class GroupedColumns {
         PlanNode rows = withKeys instanceof SameValue ? input : pipe(input, new MapOperator<>("keys", withKeys));
         SerializableFunction<Object, Object> key =
                 keys.isEmpty() ? new Projections.Constant<>(0).untyped() : SortKey.tuple(keys);
-        int distinct = parts.stream().map(PartsCombiner.Part::combiner).toList().indexOf(DistinctCount.COMBINER);
-        PlanNode groups = distinct < 0 ? aggregate(rows, key, parts, keys.isEmpty()) : inTwoSteps(rows, key, distinct);
+        PlanNode groups = parts.stream().anyMatch(DistinctCounts::isDistinct)
+                ? new DistinctCounts(session, site, keys.isEmpty()).plan(rows, key, parts)
+                : inOneStep(rows, key);
         if (originals.stream().anyMatch(part -> part >= 0)) {
             groups = pipe(groups, new MapOperator<>("original keys", GroupKeys.restoring(originals)));
         }
@@ -165,42 +159,18 @@ final class GroupedColumns {
                 session.newNode(), last, results, new DefaultRowOperator<>(ofNothing(call)), Determinism.DETERMINATE);
     }
 
-    private PlanNode inTwoSteps(PlanNode rows, SerializableFunction<Object, Object> key, int distinct) {
-        List<PartsCombiner.Part> first = new ArrayList<>(parts);
-        first.set(distinct, counting());
-        List<PartsCombiner.Part> second = new ArrayList<>();
-        for (PartsCombiner.Part part : parts) {
-            second.add(new PartsCombiner.Part(
-                    Projections.inTurn(VALUE, element(second.size())), merging(part.combiner())));
-        }
-        SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted =
-                group -> group.key().value() == null ? 0L : 1L;
-        second.set(
-                distinct,
-                new PartsCombiner.Part(
-                        Projections.untyped(isCounted), merging(counting().combiner())));
-        PlanNode byValue =
-                aggregate(rows, SortKey.tuple(List.of(key, parts.get(distinct).input())), first, false);
-        return aggregate(byValue, Projections.inTurn(KEY, KEY), second, keys.isEmpty());
+    private PlanNode inOneStep(PlanNode rows, SerializableFunction<Object, Object> key) {
+        Combiner<Object, Object> combiner = Combiners.untyped(new PartsCombiner<>(parts));
+        ReduceOperator operator = new ReduceOperator.Aggregate(combiner, StateSplitter.of(combiner));
+        Side side = new Side(rows, key, SameValue.function(), Optional.of(combiner));
+        return aggregate(session, site, operator, side, keys.isEmpty());
     }
 
-    private static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
-        if ((Combiner<?, ?>) combiner instanceof LongCombiner<?> longs) {
-            LongCombiner.Kind kind = longs.kind() == LongCombiner.Kind.COUNT ? LongCombiner.Kind.SUM : longs.kind();
-            return Combiners.untyped(new LongCombiner<Long>(kind));
-        }
-        return Combining.merging(combiner);
-    }
-
-    private PlanNode aggregate(
-            PlanNode rows, SerializableFunction<Object, Object> key, List<PartsCombiner.Part> of, boolean isGlobal) {
-        Combiner<Object, Object> combiner = Combiners.untyped(new PartsCombiner<>(of));
-        ReduceOperator operator =
-                new ReduceOperator.Aggregate(combiner, of.equals(parts) ? StateSplitter.of(combiner) : null);
-        List<Side> side = List.of(new Side(rows, key, SameValue.function(), Optional.of(combiner)));
-        return isGlobal
-                ? Reductions.plan(session, site, operator, side, new Partitioning.Hash(1, true))
-                : Reductions.plan(session, site, operator, side);
+    static PlanNode aggregate(
+            EngineSession session, CallSite site, ReduceOperator operator, Side side, boolean inOnePartition) {
+        return inOnePartition
+                ? Reductions.plan(session, site, operator, List.of(side), new Partitioning.Hash(1, true))
+                : Reductions.plan(session, site, operator, List.of(side));
     }
 
     /** Returns the functions that compute the columns from the pair of a key and its states. */

@@ -7,6 +7,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.join.BroadcastProbe;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -95,7 +96,7 @@ final class SessionSkewContext implements SkewRewriting {
     @Override
     @SuppressWarnings("unchecked")
     public <K, C> KeyedDataset<K, C> merge(KeyedDataset<K, C> parts, OptionalInt partitions) {
-        return (KeyedDataset<K, C>) parts.combined(site, Combining.merging(combiner()), partitions);
+        return (KeyedDataset<K, C>) parts.combined(site, Combiners.merging(combiner()), partitions);
     }
 
     private Combiner<Object, Object> combiner() {

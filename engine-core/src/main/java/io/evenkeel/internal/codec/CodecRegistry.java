@@ -200,10 +200,17 @@ public final class CodecRegistry {
         return present == null ? own : covering(present, own).orElse(tagged);
     }
 
-    /** The codec for the values of two that differ in nothing but whether they take null, or take nothing else. */
+    /** The codec for the values of two that differ in nothing but whether they take null, or take nothing else. Tuples are covered element by element. */
     public Optional<Codec<Object>> covering(Codec<Object> one, Codec<Object> other) {
         if (one.descriptor().equals(other.descriptor())) {
             return Optional.of(one);
+        }
+        if (one instanceof TupleCodec tuple && other instanceof TupleCodec similar && tuple.isArrayLike(similar)) {
+            List<Codec<Object>> parts = new ArrayList<>();
+            for (Codec<Object> part : tuple.parts()) {
+                parts.add(covering(part, similar.parts().get(parts.size())).orElse(tagged));
+            }
+            return Optional.of(new TupleCodec(tuple.type(), parts));
         }
         Codec<Object> first = withoutNull(one);
         Codec<Object> second = withoutNull(other);

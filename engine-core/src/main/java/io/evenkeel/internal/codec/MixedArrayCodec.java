@@ -9,16 +9,18 @@ final class MixedArrayCodec implements Codec<Object> {
     private final Class<?> type;
     private final Class<?> elementType;
     private final ElementsCodec elements;
+    private final String descriptor;
 
     MixedArrayCodec(Class<?> type, Class<?> elementType, ElementsCodec elements) {
         this.type = type;
         this.elementType = elementType;
         this.elements = elements;
+        this.descriptor = CodecRegistry.ARRAY + StoredNames.of(type);
     }
 
     @Override
     public String descriptor() {
-        return CodecRegistry.ARRAY + StoredNames.of(type);
+        return descriptor;
     }
 
     @Override

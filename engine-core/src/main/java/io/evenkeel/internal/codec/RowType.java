@@ -130,6 +130,17 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
                 Pair.class, new TupleCodec(Pair.class, List.of(key.ownCodec(), value.ownCodec())), List.of(key, value));
     }
 
+    /** Returns the type of arrays that have one element of each given type. */
+    public static RowType tuple(List<RowType> elements) {
+        List<Codec<Object>> codecs = elements.stream().map(RowType::ownCodec).toList();
+        return ofParts(Object[].class, new TupleCodec(Object[].class, codecs), elements);
+    }
+
+    /** Returns whether it is such a {@link #tuple}. */
+    public boolean isTuple() {
+        return kind == Kind.PARTS && type == Object[].class;
+    }
+
     /** Returns the codec. It must not be a primitive component. */
     public Codec<Object> ownCodec() {
         return Objects.requireNonNull(codec);

@@ -57,6 +57,11 @@ public final class TupleCodec implements Codec<Object> {
         return parts;
     }
 
+    /** Returns whether both take arrays of objects of the same length. */
+    boolean isArrayLike(TupleCodec other) {
+        return type == Object[].class && other.type == type && other.parts.size() == parts.size();
+    }
+
     @Override
     public String descriptor() {
         return descriptor(type, parts.stream().map(Codec::descriptor).toList());

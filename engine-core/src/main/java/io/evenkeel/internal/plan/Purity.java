@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
+import io.evenkeel.internal.exec.aggregate.Selection;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapMultiOperator;
@@ -39,7 +40,9 @@ public final class Purity {
      */
     private static boolean isPureAggregatorStep(Object function) {
         Class<?> type = function.getClass();
-        if (!type.isHidden() || !AGGREGATOR_PACKAGES.contains(type.getPackageName())) {
+        if (function instanceof Selection.Extreme) {
+            return true;
+        } else if (!type.isHidden() || !AGGREGATOR_PACKAGES.contains(type.getPackageName())) {
             return false;
         }
         try {

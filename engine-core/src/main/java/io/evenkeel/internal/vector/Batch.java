@@ -69,6 +69,17 @@ public final class Batch {
         return pairs;
     }
 
+    /** Returns arrays that share the columns of their elements, which have the same size. */
+    public static Batch tuples(List<Batch> elements) {
+        Batch tuples = new Batch(
+                RowType.tuple(elements.stream().map(Batch::rowType).toList()),
+                elements.stream()
+                        .flatMap(element -> Arrays.stream(element.leaves))
+                        .toArray(Leaf[]::new));
+        tuples.size = elements.get(0).size;
+        return tuples;
+    }
+
     private int addLeaves(RowType part, int first) {
         int next = first;
         switch (part.kind()) {

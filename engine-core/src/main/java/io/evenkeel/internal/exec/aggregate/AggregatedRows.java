@@ -109,7 +109,7 @@ public final class AggregatedRows implements Records<Object> {
         aggregation.close();
     }
 
-    /** A result whose states are primitives, which downstream operators can process in columns. */
+    /** A result that downstream operators can process in columns. */
     private record Columns(HashAggregation aggregation) implements BatchSource {
 
         @Override
@@ -120,7 +120,7 @@ public final class AggregatedRows implements Records<Object> {
             } catch (IOException | RuntimeException e) {
                 throw e;
             } catch (Exception e) {
-                throw new IllegalStateException("primitive states are merged without user code", e);
+                throw new IllegalStateException("cannot merge spilled states: " + e, e);
             }
         }
 

@@ -18,6 +18,7 @@ public sealed interface Combiner<V, C> extends Serializable
                 TopCombiner,
                 NumberCombiner,
                 DecimalCombiner,
+                MergingCombiner,
                 PartsCombiner {
 
     /** Returns the state of one value. */

@@ -35,6 +35,16 @@ public final class Combiners {
                 SerializableComparator.comparing((SerializableFunction<Object, Comparable<Object>>) rank)));
     }
 
+    /** Returns a combiner whose values are the states of another one. */
+    public static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
+        if (combiner instanceof MergingCombiner) {
+            return combiner;
+        }
+        return combiner.accumulator().stateDescriptor().isPresent()
+                ? new MergingCombiner(combiner)
+                : new ObjectCombiner<>(part -> part, combiner::merge, combiner::merge);
+    }
+
     /** Casts a combiner; plans hold combiners of {@code Object}. */
     @SuppressWarnings("unchecked") // the public API has checked the types
     public static <V, C> Combiner<V, C> untyped(Combiner<?, ?> combiner) {

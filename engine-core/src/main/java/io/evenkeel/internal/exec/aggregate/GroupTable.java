@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +26,7 @@ public final class GroupTable {
 
     private final Combiner<Object, Object> combiner;
     private final CodecRegistry codecs;
-    private final @Nullable RowType stateType;
-    private final StateEncoder encoder;
-    private final BatchDecoder decoder = new BatchDecoder();
-    private final RowTypeMatcher stateTypeMatcher = new RowTypeMatcher();
+    private final StateColumns columns;
     private final RowTypeMatcher keyTypeMatcher = new RowTypeMatcher();
     private final int[] groups = new int[Batch.MAX_ROWS];
     private int[] lengths = {};
@@ -38,8 +34,8 @@ public final class GroupTable {
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
 
-    /** The combiner's function if the states are rows that stay in columns; otherwise null. */
-    private @Nullable Selection selection;
+    /** Whether the first row was an object. Selected values are then cheaper to keep than to encode at each replacement. */
+    private boolean takesObjects;
 
     private GroupedAccumulator<Object, Object> states;
     private StateSizes sizes;
@@ -48,19 +44,18 @@ public final class GroupTable {
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
         this.combiner = combiner;
         this.codecs = codecs;
-        this.selection =
-                combiner instanceof ObjectCombiner<?, ?> own && own.add() instanceof Selection found ? found : null;
-        this.states = newStates();
+        this.states = newStates(combiner);
         this.sizes = new StateSizes(states, codecs.tagged());
-        this.stateType = states.stateDescriptor()
-                .map(codecs::fromDescriptor)
-                .map(RowType::of)
-                .orElse(null);
-        this.encoder = new StateEncoder(codecs, stateType);
+        this.columns = new StateColumns(codecs, states);
     }
 
-    private GroupedAccumulator<Object, Object> newStates() {
-        return selection == null ? combiner.accumulator() : new GroupedSelection(selection, codecs);
+    private GroupedAccumulator<Object, Object> newStates(Combiner<Object, Object> of) {
+        if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
+            return several.accumulator(this::newStates);
+        }
+        return !takesObjects && of instanceof ObjectCombiner<?, ?> own && own.add() instanceof Selection selection
+                ? new GroupedSelection(selection, codecs)
+                : of.accumulator();
     }
 
     public int size() {
@@ -70,16 +65,22 @@ public final class GroupTable {
     /** Returns the type of states that consist of a fixed number of primitives; null for other combiners. */
     @Nullable
     RowType stateType() {
-        return stateType;
+        return columns.primitiveType();
     }
 
+    /** Returns whether states of a type are merged column by column. */
     boolean isStateType(RowType type) {
-        return selection != null || (stateType != null && stateTypeMatcher.matches(stateType, type));
+        return columns.isSplit(type) || columns.mergesColumns(states, type);
     }
 
     /** Returns whether all current states are stored in columns. */
     boolean isColumnar() {
-        return selection != null || (stateType != null && !states.hasNulls());
+        return columns.isColumnar(states);
+    }
+
+    /** Returns whether a state is an array whose elements have columns of their own. */
+    boolean hasStateParts() {
+        return columns.hasParts();
     }
 
     /** Returns the memory use after adding {@code more} groups, except for their variable-width keys and states. */
@@ -100,7 +101,7 @@ public final class GroupTable {
 
     /** Returns an estimate of how much the states can grow by merging these pairs. */
     long maxGrowth(Batch pairs) {
-        if (stateType != null) {
+        if (stateType() != null) {
             return 0;
         }
         int[] encoded = lengths(pairs.values());
@@ -170,9 +171,8 @@ public final class GroupTable {
 
     /** Adds one row, and returns whether that made it measure a state. Throws what the combiner throws. */
     boolean add(RowType keyType, @Nullable Object key, @Nullable Object value) throws Exception {
-        if (selection != null && keys == null) {
-            // The input consists of objects, which are cheaper to keep than to encode at each replacement.
-            selection = null;
+        if (keys == null) {
+            takesObjects = true;
             resetStates();
         }
         GroupByHash table = widen(keyType);
@@ -191,11 +191,11 @@ public final class GroupTable {
         for (int row = 0; row < values.size(); row++) {
             groups[row] = ~row;
         }
-        GroupedAccumulator<Object, Object> singletons = newStates();
+        GroupedAccumulator<Object, Object> singletons = newStates(combiner);
         singletons.resize(values.size());
         accumulate(singletons, values);
         for (int from = 0, to; from < values.size(); from = to) {
-            Batch encoded = encoder.encode(singletons, from, values.size() - from);
+            Batch encoded = columns.encode(singletons, from, values.size() - from);
             to = from + encoded.size();
             output.write(Batch.pairs(rowKeys.slice(from, to), encoded));
         }
@@ -246,28 +246,22 @@ public final class GroupTable {
     }
 
     private void mergeStates(Batch partial, @Nullable Object @Nullable [] objects) throws Exception {
-        if (isStateType(partial.rowType()) && isColumnar()) {
-            states.mergeAll(groups, partial);
-            return;
+        if (objects == null || columns.mergesColumns(states, partial.rowType())) {
+            columns.merge(states, groups, partial);
+        } else {
+            StateColumns.mergeObjects(states, groups, partial.size(), row -> objects[row]);
         }
-        IntFunction<@Nullable Object> decoded = objects == null ? decoder.of(partial) : row -> objects[row];
-        int[] encodedLengths = lengths(partial);
-        for (int row = 0; row < partial.size(); row++) {
-            int group = groups[row];
-            if (group < 0) {
-                states.put(~group, decoded.apply(row));
-            } else {
-                states.merge(group, decoded.apply(row));
-            }
-            if (states.holdsObjects()) {
-                sizes.update(GroupedAccumulator.id(group), encodedLengths[row]);
+        if (states.holdsObjects()) {
+            int[] encodedLengths = lengths(partial);
+            for (int row = 0; row < partial.size(); row++) {
+                sizes.update(GroupedAccumulator.id(groups[row]), encodedLengths[row]);
             }
         }
     }
 
     /** Returns the keys and states of as many groups from {@code first} on as fit a batch. */
     Batch pairs(int first) {
-        Batch encoded = encoder.encode(states, first, batchSize(first));
+        Batch encoded = columns.encode(states, first, batchSize(first));
         return Batch.pairs(keys(first, encoded.size()), encoded);
     }
 
@@ -303,9 +297,7 @@ public final class GroupTable {
 
     /** Returns the states of consecutive groups as objects. */
     List<@Nullable Object> objects(int first, int count) {
-        @Nullable Object[] objects = new Object[count];
-        Arrays.setAll(objects, row -> states.get(first + row));
-        return Arrays.asList(objects);
+        return Arrays.asList(columns.objects(states, first, count));
     }
 
     /**
@@ -321,7 +313,7 @@ public final class GroupTable {
     }
 
     private void resetStates() {
-        states = newStates();
+        states = newStates(combiner);
         sizes = new StateSizes(states, codecs.tagged());
         capacity = 0;
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,14 +66,23 @@ abstract class GroupedAccumulator<V, C> {
         throw new IllegalStateException("the states are not primitive");
     }
 
-    /**
-     * Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. Returns null
-     * unless the states are stored as rows in columns.
-     */
-    @Nullable
-    Batch storedRows(int first, int count) {
-        return null;
+    /** Returns whether the states are stored as rows in columns. It then merges batches of any row type. */
+    boolean storesRows() {
+        return false;
     }
+
+    /** Returns a new batch of the stored rows of consecutive groups: {@code count} of them, or fewer if they are large. */
+    Batch storedRows(int first, int count) {
+        throw new IllegalStateException("the states are not stored as rows");
+    }
+
+    /** Returns the accumulators of the elements if a state is an array of several aggregates. */
+    List<GroupedAccumulator<Object, Object>> parts() {
+        return List.of();
+    }
+
+    /** Loads the states of some groups into the CPU cache, so that the misses overlap. */
+    void prefetch(int[] groups, int count) {}
 
     /** Grows to this many groups. */
     abstract void resize(int groups);
@@ -88,6 +98,12 @@ abstract class GroupedAccumulator<V, C> {
     /** Returns whether the states currently refer to objects, whose size only {@link StateSizes} can estimate. */
     boolean holdsObjects() {
         return false;
+    }
+
+    /** Returns what {@link StateSizes} measures of a group: the state, or those of its parts that hold objects. */
+    @Nullable
+    Object heldObjects(int group) {
+        return get(group);
     }
 
     /** Returns the id of a group, which may be given as its complement. */

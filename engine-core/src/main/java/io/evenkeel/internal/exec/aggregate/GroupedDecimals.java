@@ -107,6 +107,7 @@ final class GroupedDecimals extends GroupedWords {
 
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
+        prefetch(groups, rows.size());
         LateValues late = rows.late(input);
         RowForm form = late == null ? null : late.copied();
         Vector isPresent = null;

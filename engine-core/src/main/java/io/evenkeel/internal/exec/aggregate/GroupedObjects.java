@@ -49,7 +49,7 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // values are what the combiner takes, and may be null
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
-        combined.fetch(groups, rows.size(), 1);
+        prefetch(groups, rows.size());
         LateValues late = rows.late(input);
         int row = 0;
         for (; row < rows.size() && (late == null || row == 0); row++) {
@@ -69,6 +69,11 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     }
 
     @Override
+    void prefetch(int[] groups, int count) {
+        combined.fetch(groups, count, 1);
+    }
+
+    @Override
     void resize(int groups) {
         combined.resize(groups);
     }
@@ -80,7 +85,7 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     long variableBytes() {
-        return combined.wordBytes();
+        return combined.knownBytes();
     }
 
     @Override

@@ -18,10 +18,17 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> accumulator) {}
 
     private final Part[] parts;
+    private final List<GroupedAccumulator<Object, Object>> accumulators;
     private final LateSums sums = new LateSums();
 
     GroupedParts(List<Part> parts) {
         this.parts = parts.toArray(Part[]::new);
+        this.accumulators = parts.stream().map(Part::accumulator).toList();
+    }
+
+    @Override
+    List<GroupedAccumulator<Object, Object>> parts() {
+        return accumulators;
     }
 
     @Override
@@ -129,6 +136,17 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
             }
         }
         return false;
+    }
+
+    @Override
+    Object heldObjects(int group) {
+        List<@Nullable Object> held = new ArrayList<>();
+        for (Part part : parts) {
+            if (part.accumulator().holdsObjects()) {
+                held.add(part.accumulator().heldObjects(group));
+            }
+        }
+        return held;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowValues;
@@ -13,7 +14,9 @@ import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
+import io.evenkeel.record.Pair;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -35,6 +38,13 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private record Failed(Exception cause) {}
 
     private final SerializableFunction<Object, Object> rank;
+
+    /** Null if no value is skipped. */
+    private final Selection.@Nullable Extreme extreme;
+
+    /** The groups whose values have all been skipped. */
+    private final BitSet empty = new BitSet();
+
     private final ObjectSlots ranks = new ObjectSlots();
     private final GroupRows stored;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
@@ -51,8 +61,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private boolean[] hasWinner = {};
     private @Nullable BatchView view;
 
+    /** The loops for the last input in columns, which remember what they have analysed. */
+    private @Nullable RecordLoops loops;
+
     GroupedSelection(Selection selection, CodecRegistry codecs) {
         this.rank = selection.rank();
+        this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
         this.stored = new GroupRows(codecs);
         this.pending = BatchBuilder.ofValues(codecs);
     }
@@ -80,6 +94,24 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return true;
     }
 
+    /** Does the same for an {@link Selection.Extreme}. The whole value is created only if its rank is better. */
+    private boolean wins(int group, Object candidate, IntFunction<Object> whole, int position) {
+        boolean isEmpty = group < 0 || empty.get(group);
+        if (candidate == null
+                || !(isEmpty || extreme.isBetter(candidate, ranks.get(group)))
+                || (whole != null && Selection.Extreme.isSkipped(whole.apply(position)))) {
+            if (group < 0) {
+                empty.set(~group);
+            }
+            return false;
+        }
+        if (isEmpty && group >= 0) {
+            empty.clear(group);
+        }
+        ranks.set(id(group), candidate);
+        return true;
+    }
+
     @Override
     void create(int group, @Nullable Object value) {
         add(~group, value);
@@ -87,9 +119,15 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     @Override
     void add(int group, @Nullable Object value) {
-        if (wins(group, value)) {
+        if (extreme == null ? wins(group, value) : wins(group, copiedRank(value), null, 0)) {
             keep(id(group), value);
+        } else if (group < 0) {
+            keep(~group, null);
         }
+    }
+
+    private static Object copiedRank(Object value) {
+        return Selection.Extreme.isSkipped(value) ? null : ValueCopier.copy(((Pair<?, ?>) value).key());
     }
 
     @Override
@@ -128,9 +166,15 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             return input + 1;
         }
         int[] positions = rows.positions();
-        ColumnRows values =
-                new ColumnRows(RecordLoops.of(late.copied()), rows.columns(), positions[rows.size() - 1] + 1, null);
-        int count = select(values, positions, groups, rows.size(), rows::combining);
+        if (loops == null || !loops.form().equals(late.copied())) {
+            loops = RecordLoops.of(late.copied());
+        }
+        ColumnRows values = new ColumnRows(loops, rows.columns(), positions[rows.size() - 1] + 1, null);
+        boolean maySkip = extreme != null
+                && (late.copied().parts().size() != 2
+                        || late.copied().parts().get(1).isNullable());
+        int count =
+                select(values, maySkip ? values.byPosition() : null, positions, groups, rows.size(), rows::combining);
         if (count > 0) {
             storeWinners(values, count);
         }
@@ -157,14 +201,24 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             view = new BatchView(states.rowType(), true);
         }
         Positions.ascend(0, states.size(), winners);
-        int count = select(view.of(states), winners, groups, states.size(), row -> {});
+        int count = select(view.of(states), null, winners, groups, states.size(), row -> {});
         if (count > 0) {
             stored.put(states.picked(winners, count), targets);
         }
     }
 
-    /** Finds the rows of a batch that their groups keep, and returns their number. */
-    private int select(ColumnRows values, int[] positions, int[] groups, int size, IntConsumer onFailure) {
+    /**
+     * Finds the rows of a batch that their groups keep, and returns their number.
+     *
+     * @param whole creates the values if one may be skipped although it has a rank; otherwise null
+     */
+    private int select(
+            ColumnRows values,
+            IntFunction<Object> whole,
+            int[] positions,
+            int[] groups,
+            int size,
+            IntConsumer onFailure) {
         flush();
         IntFunction<@Nullable Object> pruned =
                 values.of(values.reads().components(rank)).byPosition();
@@ -172,15 +226,38 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         int count = 0;
         for (int row = 0; row < size; row++) {
             try {
-                winners[count] = positions[row];
+                int position = positions[row];
+                Object value = pruned.apply(position);
+                winners[count] = position;
                 targets[count] = id(groups[row]);
-                count += wins(groups[row], pruned.apply(positions[row])) ? 1 : 0;
+                boolean wins = extreme == null
+                        ? wins(groups[row], value)
+                        : wins(groups[row], value == null ? null : ((Pair<?, ?>) value).key(), whole, position);
+                count += wins ? 1 : 0;
             } catch (RuntimeException e) {
                 onFailure.accept(row);
                 throw e;
             }
         }
+        storeNulls(groups, size);
         return withoutReplaced(count);
+    }
+
+    /** Gives the new groups of a batch that are still empty their state. */
+    private void storeNulls(int[] groups, int size) {
+        if (empty.isEmpty()) {
+            return;
+        }
+        int[] added = Arrays.stream(groups, 0, size)
+                .filter(group -> group < 0 && empty.get(~group))
+                .map(group -> ~group)
+                .toArray();
+        if (added.length > 0) {
+            pending.widen(null);
+            Batch nulls = new Batch(pending.rowType());
+            nulls.size(added.length);
+            stored.put(nulls, added);
+        }
     }
 
     /** Keeps the last winner of each group. If the rows arrive in the order of their ranks, each one is a winner. */
@@ -208,6 +285,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
+    boolean storesRows() {
+        return true;
+    }
+
+    @Override
     Batch storedRows(int first, int count) {
         flush();
         return stored.get(first, count);
@@ -228,6 +310,6 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     long variableBytes() {
         // A rank that is an object can be as large as its row.
-        return ranks.wordBytes() + (ranks.hasObjects() ? 2 : 1) * stored.bytes();
+        return ranks.knownBytes() + (ranks.hasObjects() ? 2 : 1) * stored.bytes();
     }
 }

@@ -106,6 +106,6 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
 
     @Override
     long variableBytes() {
-        return slots.wordBytes();
+        return slots.knownBytes();
     }
 }

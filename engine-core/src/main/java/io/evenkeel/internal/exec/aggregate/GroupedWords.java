@@ -15,6 +15,9 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
     final int width;
     long[] words = {};
 
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long touched;
+
     GroupedWords(int width) {
         this.width = width;
     }
@@ -68,6 +71,7 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
 
     @Override
     final void mergeAll(int[] groups, Batch states) {
+        prefetch(groups, states.size());
         long[] more = new long[width];
         for (int row = 0; row < states.size(); row++) {
             for (int i = 0; i < width; i++) {
@@ -75,6 +79,22 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
             }
             mergeWords(id(groups[row]), more);
         }
+    }
+
+    @Override
+    final void prefetch(int[] groups, int count) {
+        if (words.length > ObjectSlots.FEW * width) {
+            touched = touch(words, width, groups, count);
+        }
+    }
+
+    private static long touch(long[] words, int width, int[] groups, int count) {
+        long all = 0;
+        for (int row = 0; row < count; row++) {
+            int first = id(groups[row]) * width;
+            all += words[first] + words[first + width - 1];
+        }
+        return all;
     }
 
     @Override

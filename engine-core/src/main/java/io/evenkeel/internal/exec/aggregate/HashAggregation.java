@@ -133,6 +133,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
      */
     void add(Batch keys, RowValues values) throws Exception {
         checkCancelled.run();
+        if (controller.passesThrough() && table.size() > 0) {
+            flush(false); // single rows that arrived earlier
+        }
         if (!controller.passesThrough()) {
             makeRoom(keys.size(), 0);
         }
@@ -151,7 +154,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             rowsUntilCheck = ROWS_PER_CHECK;
             makeRoom(NEW_GROUPS_PER_CHECK, 0);
         }
-        if (controller.passesThrough()) {
+        // An array is split into columns only by the table, which stays small while rows pass through.
+        if (controller.passesThrough() && !table.hasStateParts()) {
             output.write(key, combiner.create(value));
             return;
         }

@@ -1,11 +1,14 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An array of objects that unboxes them if they are many, have one class and consist only of primitives. They are then
+ * An array of objects that unboxes them if they are many, have one class and consist only of numbers and times. They are then
  * stored as words and created on demand, which saves a cache miss per access and the garbage collector's copying.
  * Confined to the task's thread.
  */
@@ -13,7 +16,15 @@ final class ObjectSlots {
     /** Fewer objects than this fit the CPU cache, and stay boxed. */
     static final int FEW = 1 << 13;
 
+    /** The size of a boxed number, a date or a timestamp. */
+    private static final int SMALL_OBJECT_BYTES = 32;
+
     private @Nullable Object[] objects = {};
+
+    /** The class of the last boxed object, and whether one of them had a size that does not follow from its class. */
+    private @Nullable Class<?> lastClass;
+
+    private boolean hasVariableSizes;
 
     /** The class of all objects if they are unboxed; otherwise null. */
     private @Nullable Class<?> type;
@@ -42,7 +53,18 @@ final class ObjectSlots {
             toObjects();
         }
         hadNull |= value == null;
+        if (!hasVariableSizes && value != null && value.getClass() != lastClass) {
+            lastClass = value.getClass();
+            hasVariableSizes = !isSmall(value);
+        }
         objects[at] = value;
+    }
+
+    private static boolean isSmall(Object value) {
+        return Primitives.unbox(value.getClass()).isPrimitive()
+                || LogicalType.ofValue(value)
+                        .filter(logical -> !logical.hasOverflow())
+                        .isPresent();
     }
 
     /** Copies one slot to another. */
@@ -68,20 +90,25 @@ final class ObjectSlots {
 
     /** Unboxes the objects if possible, however few they are. Only the first call tries, and needs a filled slot. */
     void preferWords() {
-        if (!isWordsTried && type == null && !hadNull) {
+        if (!isWordsTried
+                && type == null
+                && !hadNull
+                && (lastClass == null || !WordCode.hasObjectComponents(lastClass))) {
             toWords();
         }
         isWordsTried = true;
     }
 
-    /** Returns whether the objects are boxed. */
+    /** Returns whether it holds objects that {@link #knownBytes} does not include. */
     boolean hasObjects() {
-        return type == null;
+        return type == null && hasVariableSizes;
     }
 
-    /** Returns the memory that unboxed objects take. */
-    long wordBytes() {
-        return (long) Long.BYTES * words.length;
+    /** Returns the memory of the objects if they are unboxed, or are all numbers, dates or timestamps. */
+    long knownBytes() {
+        return type == null && !hasVariableSizes
+                ? (long) SMALL_OBJECT_BYTES * length
+                : (long) Long.BYTES * words.length;
     }
 
     /** Grows to this many slots. */
@@ -99,7 +126,7 @@ final class ObjectSlots {
 
     private void toWords() {
         @Nullable Object[] all = objects;
-        Object first = all[0];
+        Object first = Arrays.stream(all).filter(Objects::nonNull).findFirst().orElse(null);
         Class<?> only = first == null ? Object.class : first.getClass();
         if (!WordCode.takes(only)) {
             return;
@@ -139,7 +166,9 @@ final class ObjectSlots {
         long all = 0;
         for (int row = 0; row < count && length > FEW; row++) {
             int at = (GroupedAccumulator.id(groups[row]) + 1) * slots - 1;
-            all += type != null ? words[at * width] : objects[at] instanceof ArrayList ? 1 : 0;
+            all += type != null
+                    ? words[at * width] + words[(at + 1) * width - 1]
+                    : objects[at] instanceof ArrayList ? 1 : 0;
         }
         touched = all;
     }

@@ -66,7 +66,7 @@ final class PartialAggregationController {
 
     /** Returns whether a table of this size should be flushed although it has memory. */
     boolean wantsFlush(int groups) {
-        return groups > maxGroups;
+        return groups > (passesThrough ? MIN_GROUP_LIMIT : maxGroups);
     }
 
     /** Records a flush. From the first one on, only the ratio of output to input counts. */

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Runs several combiners on the same values. Its state is an array of theirs. Immutable.
@@ -51,11 +52,18 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
     }
 
     @Override
+    @SuppressWarnings("unchecked") // as the parts have it
     public GroupedAccumulator<V, Object[]> accumulator() {
+        return (GroupedAccumulator<V, Object[]>) (GroupedAccumulator<?, ?>) accumulator(Combiner::accumulator);
+    }
+
+    /** Returns an accumulator whose parts a function creates. */
+    @SuppressWarnings("unchecked") // plans hold combiners of Object
+    GroupedAccumulator<Object, Object> accumulator(
+            Function<Combiner<Object, Object>, GroupedAccumulator<Object, Object>> ofPart) {
         List<GroupedParts.Part> columns = new ArrayList<>(parts.size());
-        parts.forEach(part ->
-                columns.add(new GroupedParts.Part(part.input(), part.combiner().accumulator())));
-        return new GroupedParts<>(columns);
+        parts.forEach(part -> columns.add(new GroupedParts.Part(part.input(), ofPart.apply(part.combiner()))));
+        return (GroupedAccumulator<Object, Object>) (GroupedAccumulator<?, ?>) new GroupedParts<>(columns);
     }
 
     @Override

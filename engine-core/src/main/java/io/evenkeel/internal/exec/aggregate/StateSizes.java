@@ -84,7 +84,7 @@ final class StateSizes {
             (isExact(group, weightBefore) ? exact : sample).add(-1, lengths[group]);
         }
         encoded.reset();
-        codec.write(states.get(group), encoded);
+        codec.write(states.heldObjects(group), encoded);
         lengths[group] = Math.max(1, encoded.position());
         (isExact(group, weight) ? exact : sample).add(1, lengths[group]);
         if (encoded.array().length > MAX_RETAINED_BUFFER_BYTES) {

@@ -11,7 +11,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Converts boxed numbers, decimals, timestamps and records of primitives to words and back, with code generated per class. Stateless. */
+/** Converts boxed numbers, decimals, timestamps and records of primitives, decimals and times to words and back, with code generated per class. Stateless. */
 public abstract class WordCode {
     /** Stored with each class, so that the code is unloaded with it. */
     private static final ClassValue<WordCode> OF_RECORDS = new ClassValue<>() {
@@ -21,6 +21,9 @@ public abstract class WordCode {
         }
     };
 
+    private static final MethodType MAKE = MethodType.methodType(Object.class, long[].class, int.class);
+    private static final MethodType STORE = MethodType.methodType(void.class, Object.class, long[].class, int.class);
+    private static final MethodType FITS = MethodType.methodType(boolean.class, Object.class);
     private static final String DOUBLE = Type.getInternalName(Double.class);
 
     private static final Map<Class<?>, WordCode> OF_BOXES =
@@ -32,7 +35,7 @@ public abstract class WordCode {
     public abstract Object make(long[] words, int at);
 
     /** Returns whether the words can represent an object of the class. */
-    boolean fits(Object value) {
+    public boolean fits(Object value) {
         return true;
     }
 
@@ -46,7 +49,16 @@ public abstract class WordCode {
                 || (RecordShape.isPlain(type)
                         && RecordShape.of(type).components().stream()
                                 .map(RecordShape.Component::type)
-                                .allMatch(number -> number.isPrimitive() && number != float.class));
+                                .allMatch(part -> part.isPrimitive()
+                                        ? part != float.class
+                                        : LogicalType.of(part).isPresent()));
+    }
+
+    /** Returns whether creating an object from its words allocates its components, which pays only for many objects. */
+    static boolean hasObjectComponents(Class<?> type) {
+        return type.isRecord()
+                && RecordShape.of(type).components().stream()
+                        .anyMatch(component -> !component.type().isPrimitive());
     }
 
     static WordCode of(Class<?> type) {
@@ -63,37 +75,95 @@ public abstract class WordCode {
     /** Returns the number of words per object. */
     static int width(Class<?> type) {
         return type.isRecord()
-                ? Math.max(1, RecordShape.of(type).components().size())
+                ? Math.max(
+                        1,
+                        offset(
+                                RecordShape.of(type),
+                                RecordShape.of(type).components().size()))
                 : logical(type).isPresent() ? 2 : 1;
+    }
+
+    /** Returns the first word of a component. One that is an object takes two. */
+    private static int offset(RecordShape shape, int component) {
+        return shape.components().stream()
+                .limit(component)
+                .mapToInt(before -> before.type().isPrimitive() ? 1 : 2)
+                .sum();
     }
 
     private static WordCode define(RecordShape shape) {
         RecordCode made = new RecordCode(WordCode.class);
-        made.method("make", MethodType.methodType(Object.class, long[].class, int.class), code -> {
-            made.makeRecord(code, shape, i -> {
-                place(code, 1, i);
-                code.visitInsn(Opcodes.LALOAD);
-                convert(code, shape.components().get(i).type(), Opcodes.L2I, "longBitsToDouble", "(J)D");
-            });
+        made.method("make", MAKE, code -> {
+            made.makeRecord(code, shape, i -> load(made, code, shape, i));
             code.visitInsn(Opcodes.ARETURN);
         });
-        made.method("store", MethodType.methodType(void.class, Object.class, long[].class, int.class), code -> {
+        made.method("store", STORE, code -> {
             for (int i = 0; i < shape.components().size(); i++) {
-                place(code, 2, i);
-                made.loadComponent(code, shape, i, 1);
-                convert(code, shape.components().get(i).type(), Opcodes.I2L, "doubleToRawLongBits", "(D)J");
-                code.visitInsn(Opcodes.LASTORE);
+                store(made, code, shape, i);
             }
             code.visitInsn(Opcodes.RETURN);
+        });
+        made.method("fits", FITS, code -> {
+            code.visitInsn(Opcodes.ICONST_1);
+            for (int i = 0; i < shape.components().size(); i++) {
+                if (loadCode(made, code, shape.components().get(i).type())) {
+                    made.loadComponent(code, shape, i, 1);
+                    call(code, "fits", FITS);
+                    code.visitInsn(Opcodes.IAND);
+                }
+            }
+            code.visitInsn(Opcodes.IRETURN);
         });
         return (WordCode) made.instance();
     }
 
-    /** Emits code that loads the array in a variable and the index of a component. */
-    private static void place(MethodVisitor code, int words, int component) {
+    private static void load(RecordCode made, MethodVisitor code, RecordShape shape, int component) {
+        Class<?> type = shape.components().get(component).type();
+        boolean isObject = loadCode(made, code, type);
+        place(code, 1, offset(shape, component));
+        if (isObject) {
+            call(code, "make", MAKE);
+            code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(RecordCode.argument(shape, component)));
+        } else {
+            code.visitInsn(Opcodes.LALOAD);
+            convert(code, type, Opcodes.L2I, "longBitsToDouble", "(J)D");
+        }
+    }
+
+    private static void store(RecordCode made, MethodVisitor code, RecordShape shape, int component) {
+        Class<?> type = shape.components().get(component).type();
+        if (loadCode(made, code, type)) {
+            made.loadComponent(code, shape, component, 1);
+            place(code, 2, offset(shape, component));
+            call(code, "store", STORE);
+        } else {
+            place(code, 2, offset(shape, component));
+            made.loadComponent(code, shape, component, 1);
+            convert(code, type, Opcodes.I2L, "doubleToRawLongBits", "(D)J");
+            code.visitInsn(Opcodes.LASTORE);
+        }
+    }
+
+    /** Emits code that loads the converter of a component, and returns true, unless the component is primitive. */
+    private static boolean loadCode(RecordCode made, MethodVisitor code, Class<?> type) {
+        LogicalType.of(type).ifPresent(logical -> made.load(code, new Logical(logical), WordCode.class));
+        return !type.isPrimitive();
+    }
+
+    private static void call(MethodVisitor code, String name, MethodType type) {
+        code.visitMethodInsn(
+                Opcodes.INVOKEVIRTUAL,
+                Type.getInternalName(WordCode.class),
+                name,
+                type.toMethodDescriptorString(),
+                false);
+    }
+
+    /** Emits code that loads the array in a variable and the index of a word. */
+    private static void place(MethodVisitor code, int words, int offset) {
         code.visitVarInsn(Opcodes.ALOAD, words);
         code.visitVarInsn(Opcodes.ILOAD, words + 1);
-        code.visitIntInsn(Opcodes.SIPUSH, component);
+        code.visitIntInsn(Opcodes.SIPUSH, offset);
         code.visitInsn(Opcodes.IADD);
     }
 
@@ -149,8 +219,8 @@ public abstract class WordCode {
         }
 
         @Override
-        boolean fits(Object value) {
-            return type.fits(value);
+        public boolean fits(Object value) {
+            return type.accepts(value) && type.fits(value);
         }
 
         @Override

@@ -52,6 +52,10 @@ public final class WidenedSource implements BatchSource {
         } else if (isSame(rows.rowType(), into.rowType().withoutNull())) {
             into.column(0).fill(1);
             into.part(0).append(rows);
+        } else if (rows.rowType().isTuple() && into.rowType().isTuple()) {
+            for (int i = 0; i < rows.rowType().parts().size(); i++) {
+                widen(rows.part(i), into.part(i));
+            }
         } else {
             into.recode(rows);
         }

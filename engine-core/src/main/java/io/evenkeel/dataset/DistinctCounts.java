@@ -1,0 +1,151 @@
+package io.evenkeel.dataset;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner.Part;
+import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.format.file.FileSource;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.Purity;
+import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.plan.UnionNode;
+import io.evenkeel.record.Pair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Plans an {@code aggregateBy} that has distinct counts. Immutable.
+ *
+ * <p>A set of all values of a group could not spill. So the rows are first aggregated by the key and the counted field, and a second
+ * aggregation counts these groups and merges the other states. Each further distinct count gets two such steps of its own, and a last
+ * aggregation collects the results of a key. The steps read the rows again if they come straight from files, and otherwise share
+ * an aggregation by all counted fields.
+ *
+ * @param isGlobal whether all rows have the same key, and the result has one partition
+ */
+record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
+
+    /** Returns the pairs of a key and its states, in which a distinct count is a {@code Long}. */
+    PlanNode plan(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
+        List<Integer> counts = IntStream.range(0, parts.size())
+                .filter(part -> isDistinct(parts.get(part)))
+                .boxed()
+                .toList();
+        if (counts.size() == 1) {
+            return inTwoSteps(rows, key, parts);
+        } else if (Purity.isPure(key) && parts.stream().allMatch(part -> Purity.isPure(part.input())) && isScan(rows)) {
+            return separately(rows, key, parts, counts);
+        }
+        List<SerializableFunction<?, ?>> fields = new ArrayList<>(List.of(key));
+        counts.forEach(part -> fields.add(parts.get(part).input()));
+        List<Part> ofGroups = merging(parts);
+        for (int i = 0; i < counts.size(); i++) {
+            ofGroups.set(counts.get(i), new Part(GroupedColumns.keyAt(i + 1, fields.size()), DistinctCount.COMBINER));
+        }
+        return separately(byFields(rows, fields, parts), GroupedColumns.keyAt(0, fields.size()), ofGroups, counts);
+    }
+
+    static boolean isDistinct(Part part) {
+        return part.combiner().equals(DistinctCount.COMBINER);
+    }
+
+    private static boolean isScan(PlanNode rows) {
+        return rows.determinism() == Determinism.DETERMINATE
+                && PlanOrder.of(rows).stream()
+                        .allMatch(node -> Purity.hasPureFunctions(node)
+                                && (node instanceof SourceNode source
+                                        ? source.source() instanceof FileSource<?>
+                                        : node instanceof PipeNode || node instanceof UnionNode));
+    }
+
+    private PlanNode separately(
+            PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts, List<Integer> counts) {
+        List<PlanNode> results = new ArrayList<>();
+        for (int count : counts) {
+            List<Integer> places = IntStream.range(0, parts.size())
+                    .filter(part -> part == count || (results.isEmpty() && !counts.contains(part)))
+                    .boxed()
+                    .toList();
+            PlanNode states =
+                    inTwoSteps(rows, key, places.stream().map(parts::get).toList());
+            results.add(new PipeNode(
+                    session.newNode(),
+                    site,
+                    states,
+                    new MapOperator<>("place states", DistinctCount.placing(places, parts.size())),
+                    Determinism.DETERMINATE));
+        }
+        PlanNode all = new UnionNode(session.newNode(), site, results);
+        return aggregate(all, GroupedColumns.KEY, GroupedColumns.VALUE, DistinctCount.COLLECTING, isGlobal);
+    }
+
+    /** Plans parts of which exactly one is a distinct count. */
+    private PlanNode inTwoSteps(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
+        int distinct = parts.stream().map(DistinctCounts::isDistinct).toList().indexOf(true);
+        SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted =
+                group -> group.key().value() == null ? 0L : 1L;
+        List<Part> second = merging(parts);
+        second.set(distinct, new Part(Projections.untyped(isCounted), merging(Combiners.counting())));
+        return aggregate(
+                byFields(rows, List.of(key, parts.get(distinct).input()), parts),
+                Projections.inTurn(GroupedColumns.KEY, GroupedColumns.KEY),
+                SameValue.function(),
+                Combiners.untyped(new PartsCombiner<>(second)),
+                isGlobal);
+    }
+
+    /** Aggregates by some fields. A count of the rows takes the place of each distinct count. */
+    private PlanNode byFields(PlanNode rows, List<SerializableFunction<?, ?>> fields, List<Part> parts) {
+        List<Part> others = parts.stream()
+                .map(part -> isDistinct(part) ? GroupedColumns.counting() : part)
+                .toList();
+        return aggregate(
+                rows,
+                SortKey.tuple(fields),
+                SameValue.function(),
+                Combiners.untyped(new PartsCombiner<>(others)),
+                false);
+    }
+
+    /** Returns the parts that merge the states in the result of {@link #byFields}. */
+    private static List<Part> merging(List<Part> parts) {
+        List<Part> merging = new ArrayList<>();
+        for (Part part : parts) {
+            merging.add(new Part(
+                    Projections.inTurn(GroupedColumns.VALUE, GroupedColumns.element(merging.size())),
+                    merging(part.combiner())));
+        }
+        return merging;
+    }
+
+    private static Combiner<Object, Object> merging(Combiner<?, ?> combiner) {
+        if (combiner instanceof LongCombiner<?> longs) {
+            LongCombiner.Kind kind = longs.kind() == LongCombiner.Kind.COUNT ? LongCombiner.Kind.SUM : longs.kind();
+            return Combiners.untyped(new LongCombiner<Long>(kind));
+        }
+        return Combiners.merging(Combiners.untyped(combiner));
+    }
+
+    private PlanNode aggregate(
+            PlanNode rows,
+            SerializableFunction<Object, Object> key,
+            SerializableFunction<Object, Object> value,
+            Combiner<Object, Object> combiner,
+            boolean inOnePartition) {
+        Side side = new Side(rows, key, value, Optional.of(combiner));
+        return GroupedColumns.aggregate(session, site, new ReduceOperator.Aggregate(combiner), side, inOnePartition);
+    }
+}
