@@ -67,7 +67,19 @@ public final class Job<R> {
                 "log-parsing",
                 "tf-idf",
                 "pagerank",
-                "triangles");
+                "triangles",
+                "customer-summary",
+                "running-total",
+                "top-products",
+                "sorted-accounts",
+                "slowest-events",
+                "hourly-traffic",
+                "referrer-hosts",
+                "pauses",
+                "journeys",
+                "daily-turnover",
+                "distinct-pairs",
+                "enrichment");
     }
 
     /** Returns a job, without loading the classes of the others. */
@@ -100,6 +112,19 @@ public final class Job<R> {
             case "tf-idf" -> of(name, TextJobs.Weight.class, TextJobs::tfIdf, Table.DOCUMENTS);
             case "pagerank" -> of(name, GraphJobs.Rank.class, GraphJobs::pageRank, Table.LINKS);
             case "triangles" -> of(name, GraphJobs.Triangles.class, GraphJobs::triangles, Table.LINKS);
+            case "customer-summary" -> of(name, ReportJobs.Summary.class, ReportJobs::customerSummary, Table.SALES);
+            case "running-total" -> of(name, ReportJobs.Progress.class, ReportJobs::runningTotal, Table.SALES);
+            case "top-products" ->
+                of(name, ReportJobs.Ranked.class, ReportJobs::topProducts, Table.SALES, Table.CUSTOMERS);
+            case "sorted-accounts" -> of(name, Account.class, ReportJobs::sortedAccounts, Table.ACCOUNTS);
+            case "slowest-events" -> of(name, Event.class, ReportJobs::slowestEvents, Table.EVENTS);
+            case "hourly-traffic" -> of(name, ReportJobs.Hour.class, ReportJobs::hourlyTraffic, Table.EVENTS);
+            case "referrer-hosts" -> of(name, ReportJobs.Host.class, ReportJobs::referrerHosts, Table.EVENTS);
+            case "pauses" -> of(name, ReportJobs.Pause.class, ReportJobs::pauses, Table.EVENTS);
+            case "journeys" -> of(name, ReportJobs.Journey.class, ReportJobs::journeys, Table.EVENTS);
+            case "daily-turnover" -> of(name, ReportJobs.Turnover.class, ReportJobs::dailyTurnover, Table.PAYMENTS);
+            case "distinct-pairs" -> of(name, ReportJobs.Seen.class, ReportJobs::distinctPairs, Table.EVENTS);
+            case "enrichment" -> of(name, ReportJobs.Named.class, ReportJobs::enrichment, Table.SALES, Table.CUSTOMERS);
             default -> throw new IllegalArgumentException("there is no job " + name);
         };
     }

@@ -13,6 +13,7 @@ final class DuckDbEveryday {
     /** The functions of Spark's SQL that the queries use. */
     private static final String MACROS = """
         CREATE MACRO unix_micros(t) AS epoch_us(t);
+        CREATE MACRO timestamp_micros(n) AS make_timestamptz(n);
         CREATE MACRO to_date(t) AS CAST(make_timestamp(epoch_us(t)) AS DATE);
         CREATE MACRO parse_hit(line) AS
           regexp_extract(line, '^\\S+ - - \\[[^]]+] "\\w+ (\\S+) [^"]+" (\\d+) (\\d+)$', ['path', 'status', 'bytes']);

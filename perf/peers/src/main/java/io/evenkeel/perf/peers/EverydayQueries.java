@@ -119,6 +119,50 @@ final class EverydayQueries {
                 SELECT x.a AS node, count(*) AS triangles
                 FROM edges x JOIN edges y ON x.b = y.a JOIN edges z ON z.a = x.a AND z.b = y.b GROUP BY 1
                 """;
+            case "customer-summary" -> """
+                SELECT customer, count(*) AS sales, sum(price) AS spent, min(day) AS earliest, max(day) AS latest
+                FROM sales GROUP BY customer
+                """;
+            case "running-total" -> """
+                SELECT id, customer, sum(price) OVER (PARTITION BY customer ORDER BY day, id) AS total
+                FROM sales WHERE quantity > 7
+                """;
+            case "top-products" -> """
+                WITH sold AS (
+                  SELECT country, product, sum(price * quantity) AS revenue
+                  FROM sales JOIN customers ON customer = customers.id GROUP BY 1, 2)
+                SELECT * FROM (SELECT *, CAST(rank() OVER (PARTITION BY country ORDER BY revenue DESC) AS BIGINT) AS place FROM sold)
+                WHERE place <= 10
+                """;
+            case "sorted-accounts" -> "SELECT * FROM accounts ORDER BY name, id";
+            case "slowest-events" -> "SELECT * FROM events ORDER BY millis DESC, id LIMIT 1000";
+            case "hourly-traffic" -> """
+                SELECT timestamp_micros(unix_micros(time) - unix_micros(time) % 3600000000) AS started, country, count(*) AS events,
+                  count(*) FILTER (WHERE type = 'buy') AS purchases, count(DISTINCT visitor) AS visitors
+                FROM events GROUP BY 1, 2
+                """;
+            case "referrer-hosts" -> """
+                SELECT coalesce(split_part(referrer, '/', 3), 'direct') AS host, count(*) AS events,
+                  CAST(sum(millis) AS BIGINT) AS millis
+                FROM events GROUP BY 1
+                """;
+            case "pauses" -> """
+                SELECT type, count(*) AS events, CAST(sum(CAST(floor(gap / 1000000) AS BIGINT)) AS BIGINT) AS seconds
+                FROM (SELECT type, unix_micros(time) - lag(unix_micros(time)) OVER (PARTITION BY visitor ORDER BY time) AS gap
+                  FROM events)
+                GROUP BY type
+                """;
+            case "journeys" ->
+                "SELECT visitor, min_by(url, time) AS landing, max_by(url, time) AS leaving FROM events GROUP BY visitor";
+            case "daily-turnover" -> """
+                SELECT to_date(time) AS day, currency, count(*) AS payments, sum(amount) AS amount
+                FROM payments GROUP BY 1, 2
+                """;
+            case "distinct-pairs" -> "SELECT DISTINCT visitor, type FROM events";
+            case "enrichment" -> """
+                SELECT sales.id, day, price, name
+                FROM sales LEFT JOIN customers ON customer = customers.id AND country <> 'DE' WHERE discount IS NOT NULL
+                """;
             default -> throw new IllegalArgumentException("there is no query for the job " + job);
         };
     }
