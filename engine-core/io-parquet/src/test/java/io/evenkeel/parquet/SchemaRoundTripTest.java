@@ -200,6 +200,16 @@ class SchemaRoundTripTest {
         assertThat(none.aggregateBy(FieldAggregators.key(City::name), FieldAggregators.count(), Total::new)
                         .schema())
                 .isEqualTo(Schema.of(Total.class));
+        assertThat(none.keyBy(City::name).latestByKey(City::people).values().schema())
+                .isEqualTo(cities.schema());
+        assertThat(none.keyBy(City::name)
+                        .reduceByKey((one, other) -> one)
+                        .values()
+                        .schema())
+                .isEqualTo(cities.schema());
+        assertThat(none.join(none, City::name, City::name, (one, other) -> new Size(1))
+                        .schema())
+                .isEqualTo(Schema.of(Size.class));
         assertThat(none.describe().count()).isEqualTo(2);
         ParquetFiles.write(none, path("no cities")).saveRecords();
         assertThat(ParquetFiles.read(session, path("no cities")).schema()).isEqualTo(cities.schema());

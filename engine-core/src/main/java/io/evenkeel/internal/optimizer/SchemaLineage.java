@@ -5,6 +5,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.operator.ContentOperator;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
@@ -206,12 +207,16 @@ public final class SchemaLineage {
         return Known.ofPair(applied(key, rows).own(), applied(value, rows).own());
     }
 
-    private static Known combined(Combiner<Object, Object> combiner, Known pairs) {
+    private Known combined(Combiner<Object, Object> combiner, Known pairs) {
         boolean selectsValue = combiner.keepsFirstValue() || combiner.equals(GroupKeys.ORIGINAL);
-        return selectsValue ? pairs : Known.ofPair(pairs.key(), List.of());
+        // a reduce function returns a value of the same class, but perhaps a row of another schema
+        boolean keepsClass = scope == Scope.ROW_CLASSES
+                && combiner instanceof ObjectCombiner<?, ?> own
+                && own.add().equals(own.merge());
+        return selectsValue || keepsClass ? pairs : Known.ofPair(pairs.key(), List.of());
     }
 
-    private static Known reduced(ReduceOperator operator, List<Known> sides) {
+    private Known reduced(ReduceOperator operator, List<Known> sides) {
         Known first = sides.get(0);
         if (operator instanceof ReduceOperator.Rows || operator instanceof ReduceOperator.Sort) {
             return Known.of(common(sides).value());
