@@ -228,24 +228,6 @@ public final class Vector {
         }
     }
 
-    /** Does the same as {@link #pick} from position 0 for dictionary ids, and returns whether one of them is null. */
-    public boolean pickIds(Vector source, int[] positions, int count) {
-        use(source.dictionary());
-        long[] all = source.words;
-        if (source.mask == 0) {
-            fill(all[0]);
-            return all[0] == 0;
-        }
-        long[] ids = open(count);
-        long signs = 0;
-        for (int row = 0; row < count; row++) {
-            long id = all[positions[row]];
-            ids[row] = id;
-            signs |= id - 1;
-        }
-        return signs < 0;
-    }
-
     /** Does the same as {@link #pick}, except that a negative position yields a row without a value. */
     void pickPresent(Vector source, int[] positions, int count) {
         use(source.dictionary());
