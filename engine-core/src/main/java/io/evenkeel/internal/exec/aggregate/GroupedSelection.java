@@ -16,7 +16,6 @@ import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -42,8 +41,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     /** Null if no value is skipped. */
     private final Selection.@Nullable Extreme extreme;
 
-    /** The groups whose values have all been skipped. */
-    private final BitSet empty = new BitSet();
+    /** Whether all values of a group have been skipped, and whether that was ever so for any group. */
+    private boolean[] empty = {};
+
+    private boolean hadEmpty;
 
     private final ObjectSlots ranks = new ObjectSlots();
     private final GroupRows stored;
@@ -96,17 +97,18 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     /** Does the same for an {@link Selection.Extreme}. The whole value is created only if its rank is better. */
     private boolean wins(int group, Object candidate, IntFunction<Object> whole, int position) {
-        boolean isEmpty = group < 0 || empty.get(group);
+        boolean isEmpty = group < 0 || (hadEmpty && empty[group]);
         if (candidate == null
                 || !(isEmpty || extreme.isBetter(candidate, ranks.get(group)))
                 || (whole != null && Selection.Extreme.isSkipped(whole.apply(position)))) {
             if (group < 0) {
-                empty.set(~group);
+                empty[~group] = true;
+                hadEmpty = true;
             }
             return false;
         }
         if (isEmpty && group >= 0) {
-            empty.clear(group);
+            empty[group] = false;
         }
         ranks.set(id(group), candidate);
         return true;
@@ -245,11 +247,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     /** Gives the new groups of a batch that are still empty their state. */
     private void storeNulls(int[] groups, int size) {
-        if (empty.isEmpty()) {
+        if (!hadEmpty) {
             return;
         }
         int[] added = Arrays.stream(groups, 0, size)
-                .filter(group -> group < 0 && empty.get(~group))
+                .filter(group -> group < 0 && empty[~group])
                 .map(group -> ~group)
                 .toArray();
         if (added.length > 0) {
@@ -298,13 +300,14 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     void resize(int groups) {
         hasWinner = new boolean[groups];
+        empty = Arrays.copyOf(empty, groups);
         ranks.resize(groups);
         stored.resize(groups);
     }
 
     @Override
     long groupBytes() {
-        return 2L * Integer.BYTES + 1 + (ranks.hasObjects() ? RANK_BYTES : 0);
+        return 2L * Integer.BYTES + 2 + (ranks.hasObjects() ? RANK_BYTES : 0);
     }
 
     @Override

@@ -56,7 +56,7 @@ public abstract class WordCode {
 
     /** Returns whether creating an object from its words allocates its components, which pays only for many objects. */
     static boolean hasObjectComponents(Class<?> type) {
-        return type.isRecord()
+        return RecordShape.isPlain(type)
                 && RecordShape.of(type).components().stream()
                         .anyMatch(component -> !component.type().isPrimitive());
     }
