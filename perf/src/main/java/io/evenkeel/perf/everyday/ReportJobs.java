@@ -151,6 +151,7 @@ final class ReportJobs {
                         Journey::new);
     }
 
+    @SuppressWarnings("NullAway") // a sum skips null
     static Dataset<Turnover> dailyTurnover(Inputs inputs) {
         return inputs.read(Table.PAYMENTS, Payment.class)
                 .aggregateBy(
