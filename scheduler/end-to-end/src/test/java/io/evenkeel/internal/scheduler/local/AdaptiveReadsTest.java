@@ -370,18 +370,25 @@ final class AdaptiveReadsTest {
         }
     }
 
-    /** The same where rows come in another order: parts that have ended are read again, and no row is lost or doubled. */
+    /**
+     * The same where rows come in another order: parts that have ended are read again, and no row is lost or doubled. A run has nothing
+     * to read again if the survivor had finished no part, or had run all maps, so the test repeats until one has.
+     */
     @Test
     void partsOfUnorderedRowsAreReadAgainWithTheirSiblings() throws Exception {
-        try (TestCluster cluster = cluster(2, 1)) {
-            Dataset<Long> unordered = cluster.session()
-                    .range(0, ROWS)
-                    .keyBy(n -> n)
-                    .reduceByKey(Long::sum)
-                    .map(Pair::value);
-            assertThat(sumWhileOneDies(cluster, halfUnderOneKey(unordered))).isEqualTo(expectedSums());
-            assertThat(readAgain(cluster)).isPositive();
+        long again = 0;
+        for (int run = 0; run < 8 && again == 0; run++) {
+            try (TestCluster cluster = cluster(2, 1)) {
+                Dataset<Long> unordered = cluster.session()
+                        .range(0, ROWS)
+                        .keyBy(n -> n)
+                        .reduceByKey(Long::sum)
+                        .map(Pair::value);
+                assertThat(sumWhileOneDies(cluster, halfUnderOneKey(unordered))).isEqualTo(expectedSums());
+                again = readAgain(cluster);
+            }
         }
+        assertThat(again).isPositive();
     }
 
     /** How many tasks of the join were done twice though the executor that did them first lives. */
