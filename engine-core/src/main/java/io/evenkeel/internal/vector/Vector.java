@@ -58,6 +58,17 @@ public final class Vector {
         return isConstant() && get(0) != 0;
     }
 
+    /** Returns whether one of the first flags or dictionary ids is 0. */
+    public boolean hasZero(int rows) {
+        preload();
+        long[] all = words;
+        long signs = 0;
+        for (int row = 0, count = mask == 0 ? 1 : rows; row < count; row++) {
+            signs |= all[row] - 1;
+        }
+        return signs < 0;
+    }
+
     /** Makes the vector lazy: the loader fills it on the first read. */
     public void defer(Consumer<Vector> filling) {
         loader = filling;

@@ -146,7 +146,7 @@ final class BatchProjection {
         }
         Vector ids = into.column(into.columns() - 1);
         ids.pick(source, positions, 0, count);
-        boolean hasNull = ids.isConstant() ? ids.get(0) == 0 : hasZero(ids.words(count), count);
+        boolean hasNull = ids.hasZero(count);
         if (isNullable() && hasNull) {
             markPresent(ids.words(count), count, into.column(0).open(count));
             into.settle();
@@ -154,14 +154,6 @@ final class BatchProjection {
             into.column(0).fill(1);
         }
         return isNullable() || !hasNull;
-    }
-
-    private static boolean hasZero(long[] ids, int count) {
-        long signs = 0;
-        for (int row = 0; row < count; row++) {
-            signs |= ids[row] - 1;
-        }
-        return signs < 0;
     }
 
     private static void markPresent(long[] ids, int count, long[] into) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.List;
@@ -20,10 +21,10 @@ final class Prefilter {
     private final Marker marker;
     private final Vector marks = new Vector();
 
-    /** The pending steps of marked and of other batches. */
-    private final List<RowWork.Step> marked;
+    /** The pending steps of batches with exact marks, and of all others. */
+    private final List<RowWork.Step> selected;
 
-    private final List<RowWork.Step> unmarked;
+    private final List<RowWork.Step> called;
     private int pause;
 
     /** Finds rows for which the filter would return false and have no other effect. */
@@ -32,17 +33,16 @@ final class Prefilter {
         /** Stores 0 for such rows and 1 for all others. Returns false if it cannot examine these vectors. */
         boolean mark(Vector[] columns, int count, long[] into);
 
-        /** Returns whether the filter would return true, and have no other effect, for every row that gets a 1. */
+        /** Returns whether the filter would return true, and have no other effect, for every row that has got a 1 so far. */
         boolean isExact();
     }
 
     private Prefilter(Marker marker, ColumnRows rows, SerializablePredicate<Object> filter) {
         int column = rows.columns().length;
         this.marker = marker;
-        this.unmarked = new PendingSteps(
+        this.called = new PendingSteps(
                 List.of(new RowWork.Step(null, filter).on(rows.records()).markedBy(column)));
-        this.marked =
-                marker.isExact() ? new PendingSteps(List.of(RowWork.Step.selecting(column, rows.records()))) : unmarked;
+        this.selected = new PendingSteps(List.of(RowWork.Step.selecting(column, rows.records())));
     }
 
     /** Returns the prefilter for rows like these; empty unless the filter is their first step and a marker applies. */
@@ -51,9 +51,12 @@ final class Prefilter {
         if (!rows.steps().isEmpty() || !rows.reads().rules().eliminatesCalls() || form.isNullable()) {
             return Optional.empty();
         }
-        return StringTests.of(form, filter)
-                .or(() -> MemoizedFilter.of(rows, filter))
-                .map(marker -> new Prefilter(marker, rows, filter));
+        VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
+        Optional<Marker> marker = vectorized.isPreferred()
+                ? Optional.of(vectorized)
+                : MemoizedFilter.of(rows, filter)
+                        .or(() -> vectorized.isUseful() ? Optional.of(vectorized) : Optional.empty());
+        return marker.map(chosen -> new Prefilter(chosen, rows, filter));
     }
 
     /** Returns the rows with the filter as a pending step, and a further column that is 0 where a row cannot pass. */
@@ -64,7 +67,7 @@ final class Prefilter {
         }
         Vector[] all = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
         all[all.length - 1] = marks;
-        return rows.with(all, isMarked ? marked : unmarked, rows.records());
+        return rows.with(all, isMarked && marker.isExact() ? selected : called, rows.records());
     }
 
     private boolean mark(Vector[] columns, int count) {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.memory.ObjectSizes;
-import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.testing.Seeds;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -24,30 +22,6 @@ final class MemoizedFilterTest {
 
     record Sale(int id, LocalDate day, DayOfWeek weekday, String shop, boolean isPaid) {}
 
-    /** Collects the rows that pass, and counts those that the prefilter has ruled out. */
-    private static final class Result implements ColumnSink {
-
-        final List<Object> rows = new ArrayList<>();
-        int sourceColumns;
-        int ruledOut;
-        int selected;
-
-        @Override
-        public boolean accept(Object row) {
-            return rows.add(row);
-        }
-
-        @Override
-        public int acceptAll(ColumnRows batch) throws Exception {
-            Vector[] columns = batch.columns();
-            for (int row = 0; columns.length > sourceColumns && row < batch.size(); row++) {
-                ruledOut += columns[sourceColumns].get(batch.place(row)) == 0 ? 1 : 0;
-            }
-            selected += batch.steps().get(0).isSelection() ? batch.size() : 0;
-            return batch.push(this);
-        }
-    }
-
     /** One value in twenty is null, and new shops keep appearing. */
     private static List<Sale> sales(long seed, IntUnaryOperator firstDay) {
         Random random = new Random(seed);
@@ -65,32 +39,10 @@ final class MemoizedFilterTest {
         return sales;
     }
 
-    private static Result filter(List<Sale> sales, SerializablePredicate<Sale> filter) throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
-        for (Sale sale : sales) {
-            builder.add(sale);
-        }
-        Result result = new Result();
-        ColumnSink sink = new StepSink.Filtering(filter, result);
-        CachedBatch.Reader reader = new CachedBatch.Reader();
-        for (CachedBatch batch : builder.finish()) {
-            ColumnRows rows = reader.open(batch);
-            result.sourceColumns = rows.columns().length;
-            rows.pushEach(rows.offer(0, sink), sink);
-        }
-        return result;
-    }
-
     /** Returns the number of rows that were ruled out. */
     private static int check(List<Sale> sales, SerializablePredicate<Sale> filter) throws Exception {
-        List<Sale> expected = new ArrayList<>();
-        for (Sale sale : sales) {
-            if (filter.test(sale)) {
-                expected.add(sale);
-            }
-        }
-        Result result = filter(sales, filter);
-        assertThat(result.rows).isNotEmpty().isEqualTo(expected);
+        FilteredRows result = FilteredRows.checked(sales, filter);
+        assertThat(result.rows).isNotEmpty();
         return result.ruledOut;
     }
 
@@ -117,7 +69,7 @@ final class MemoizedFilterTest {
         SerializablePredicate<Sale> most = sale -> sale.weekday() != DayOfWeek.MONDAY;
 
         assertThat(check(sales, most)).isBetween(ROWS / 10, ROWS / 5);
-        assertThat(filter(sales, most).selected).isGreaterThan(ROWS - ColumnRows.FEWEST_ROWS);
+        assertThat(FilteredRows.of(sales, most).selected).isGreaterThan(ROWS - ColumnRows.FEWEST_ROWS);
     }
 
     @Test
@@ -146,7 +98,7 @@ final class MemoizedFilterTest {
     void aValueAtWhichTheFilterFailsIsNotRuledOut() {
         List<Sale> sales = sales(4, id -> 20_000);
 
-        assertThatThrownBy(() -> filter(sales, sale -> sale.day().getDayOfMonth() == 13))
+        assertThatThrownBy(() -> FilteredRows.of(sales, sale -> sale.day().getDayOfMonth() == 13))
                 .hasRootCauseInstanceOf(NullPointerException.class);
     }
 }

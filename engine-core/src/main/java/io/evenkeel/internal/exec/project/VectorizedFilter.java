@@ -1,0 +1,198 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.lambda.Decision;
+import io.evenkeel.internal.lambda.Decision.Branch;
+import io.evenkeel.internal.lambda.Decision.Compared;
+import io.evenkeel.internal.lambda.Decision.IsNull;
+import io.evenkeel.internal.lambda.Decision.Match;
+import io.evenkeel.internal.lambda.Decision.Matches;
+import io.evenkeel.internal.lambda.Decision.Outcome;
+import io.evenkeel.internal.lambda.Decision.Test;
+import io.evenkeel.internal.vector.StringMatcher;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Evaluates the {@link Decision} of a filter on vectors, one test at a time and without branches: null tests, comparisons with
+ * constants, and string matches on bytes. It is exact until a row could reach something else. Confined to the task's thread.
+ */
+final class VectorizedFilter implements Prefilter.Marker {
+
+    /** Each test takes a pass over all rows, so a larger decision costs more than calling the filter. */
+    private static final int MAX_TESTS = 24;
+
+    /** Evaluates one test. */
+    @FunctionalInterface
+    interface Kernel {
+
+        /** Stores 1 where the test holds and 0 elsewhere. Returns false if it cannot be evaluated on these vectors. */
+        boolean test(Vector[] columns, int count, long[] into);
+    }
+
+    private final Decision decision;
+    private final Map<Test, Kernel> kernels = new HashMap<>();
+
+    /** Two buffers for each level of the decision. */
+    private final List<Vector> buffers = new ArrayList<>();
+
+    private boolean isExact = true;
+
+    VectorizedFilter(Decision decision) {
+        this.decision = decision;
+        decision.tests().distinct().forEach(test -> kernel(test).ifPresent(kernel -> kernels.put(test, kernel)));
+    }
+
+    private static Optional<Kernel> kernel(Test test) {
+        if (test instanceof Compared compared) {
+            return ComparisonKernels.of(compared);
+        } else if (test instanceof Matches matches) {
+            return matching(matches);
+        }
+        int column = nullColumn(test);
+        return column < 0
+                ? Optional.empty()
+                : Optional.of((columns, count, into) -> {
+                    markZeros(columns[column].words(count), count, into);
+                    return true;
+                });
+    }
+
+    private static Optional<Kernel> matching(Matches test) {
+        Object value = test.value() instanceof RowForm.OrNull nullable ? nullable.form() : test.value();
+        if (!(value instanceof RowForm.Column strings)) {
+            return Optional.empty();
+        }
+        Match match = test.match();
+        StringMatcher matcher = new StringMatcher(
+                test.constant(),
+                match == Match.EQUALS || match == Match.STARTS_WITH,
+                match == Match.EQUALS || match == Match.ENDS_WITH);
+        return Optional.of((columns, count, into) -> {
+            boolean isUtf8 = columns[strings.number()].dictionary().isUtf8();
+            if (isUtf8) {
+                matcher.match(columns[strings.number()], count, into);
+            }
+            return isUtf8;
+        });
+    }
+
+    /** Returns the column that is 0 exactly where a null test holds; -1 for other tests. */
+    private static int nullColumn(Test test) {
+        if (!(test instanceof IsNull isNull)) {
+            return -1;
+        } else if (isNull.value() instanceof RowForm.OrNull nullable) {
+            return nullable.form().isNullable() ? -1 : nullable.number();
+        }
+        // A column of another class may hold an encoded null.
+        return isNull.value() instanceof RowForm.Column ids && ids.type() == String.class ? ids.number() : -1;
+    }
+
+    /** Returns whether this is the best marker: it matches strings, or it decides every row at which the filter does not fail. */
+    boolean isPreferred() {
+        return decision.tests().anyMatch(Matches.class::isInstance) || (isUseful() && isComplete(decision));
+    }
+
+    /** Returns whether it evaluates a comparison. */
+    boolean isUseful() {
+        return kernels.keySet().stream().anyMatch(Compared.class::isInstance)
+                && decision.tests().count() <= MAX_TESTS;
+    }
+
+    private boolean isComplete(Decision node) {
+        if (!(node instanceof Branch branch)) {
+            return node != Outcome.UNKNOWN;
+        }
+        boolean failsAtNull = branch.test() instanceof IsNull && branch.ifTrue() == Outcome.UNKNOWN;
+        return kernels.containsKey(branch.test())
+                && (failsAtNull || isComplete(branch.ifTrue()))
+                && isComplete(branch.ifFalse());
+    }
+
+    @Override
+    public boolean mark(Vector[] columns, int count, long[] into) {
+        evaluate(decision, columns, count, into, 0);
+        return true;
+    }
+
+    @Override
+    public boolean isExact() {
+        return isExact;
+    }
+
+    private void evaluate(Decision root, Vector[] columns, int count, long[] into, int depth) {
+        Decision node = skipNullTests(root, columns, count);
+        if (!(node instanceof Branch branch)) {
+            isExact &= node != Outcome.UNKNOWN;
+            Arrays.fill(into, 0, count, node == Outcome.FALSE ? 0 : 1);
+            return;
+        } else if (branch.ifTrue() == Outcome.FALSE || branch.ifFalse() == Outcome.FALSE) {
+            evaluateConjunction(branch, columns, count, into, depth);
+            return;
+        }
+        long[] ifFalse = buffer(2 * depth, count);
+        long[] holds = buffer(2 * depth + 1, count);
+        evaluate(branch.ifTrue(), columns, count, into, depth + 1);
+        evaluate(branch.ifFalse(), columns, count, ifFalse, depth + 1);
+        // An unknown test admits both sides.
+        choose(test(branch.test(), columns, count, holds) ? holds : into, into, ifFalse, count);
+    }
+
+    /** Evaluates a branch that rejects the rows on one side. */
+    private void evaluateConjunction(Branch branch, Vector[] columns, int count, long[] into, int depth) {
+        long rejected = branch.ifTrue() == Outcome.FALSE ? 1 : 0;
+        evaluate(rejected == 1 ? branch.ifFalse() : branch.ifTrue(), columns, count, into, depth);
+        long[] holds = buffer(2 * depth, count);
+        if (test(branch.test(), columns, count, holds)) {
+            reject(holds, rejected, into, count);
+        }
+    }
+
+    /** Follows the null tests of columns that have no null. */
+    private static Decision skipNullTests(Decision root, Vector[] columns, int count) {
+        Decision node = root;
+        while (node instanceof Branch branch
+                && nullColumn(branch.test()) >= 0
+                && !columns[nullColumn(branch.test())].hasZero(count)) {
+            node = branch.ifFalse();
+        }
+        return node;
+    }
+
+    private boolean test(Test test, Vector[] columns, int count, long[] into) {
+        Kernel kernel = kernels.get(test);
+        boolean isEvaluated = kernel != null && kernel.test(columns, count, into);
+        isExact &= isEvaluated;
+        return isEvaluated;
+    }
+
+    private long[] buffer(int index, int count) {
+        while (buffers.size() <= index) {
+            buffers.add(new Vector());
+        }
+        return buffers.get(index).open(count);
+    }
+
+    private static void markZeros(long[] words, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = (words[row] - 1) >>> (Long.SIZE - 1);
+        }
+    }
+
+    private static void reject(long[] holds, long rejected, long[] marks, int count) {
+        for (int row = 0; row < count; row++) {
+            marks[row] &= holds[row] ^ rejected;
+        }
+    }
+
+    private static void choose(long[] holds, long[] ifTrue, long[] ifFalse, int count) {
+        for (int row = 0; row < count; row++) {
+            ifTrue[row] = (holds[row] & ifTrue[row]) | (~holds[row] & ifFalse[row]);
+        }
+    }
+}
