@@ -179,7 +179,8 @@ final class ColumnFiller {
             requireEntries(present);
             spread(numbers, present, rows, dictionary.starts().length);
             pick(numbers, wanted < rows ? wanted : 0);
-            return convertedEntries.write(numbers, wanted, dictionary.starts().length + 1, into, at);
+            int bound = dictionary.starts().length + (present < rows ? 1 : 0);
+            return convertedEntries.write(numbers, wanted, bound, into, at);
         }
         pages.slice(slices, present);
         if (present < rows) {

@@ -35,6 +35,9 @@ public final class NumberedValues {
 
     private final BitSet varying = new BitSet();
 
+    /** All numbers below this one have been converted. */
+    private int firstUnknown;
+
     public NumberedValues(Converter converter) {
         this.converter = converter;
     }
@@ -61,7 +64,11 @@ public final class NumberedValues {
         Vector[] vectors = into.vectors();
         prepare(into.dictionary(), vectors.length, bound);
         long[] first = vectors[0].open(at + count);
-        for (row = copyKnown(numbers, 0, count, first, at);
+        if (firstUnknown >= bound) {
+            copy(words[0], numbers, count, first, at);
+            row = count;
+        }
+        for (row = copyKnown(numbers, row, count, first, at);
                 row < count;
                 row = copyKnown(numbers, row + 1, count, first, at)) {
             if (!converter.convert(row, into, at + row)) {
@@ -88,6 +95,9 @@ public final class NumberedValues {
                 varying.set(i);
             }
         }
+        while (firstUnknown < words[0].length && words[0][firstUnknown] != UNKNOWN) {
+            firstUnknown++;
+        }
     }
 
     private void prepare(Dictionary current, int vectors, int bound) {
@@ -96,6 +106,7 @@ public final class NumberedValues {
             words = words.length == vectors ? words : new long[vectors][0];
             Arrays.fill(words[0], UNKNOWN);
             converted = -1;
+            firstUnknown = 0;
             varying.clear();
         }
         int length = words[0].length;
