@@ -4,21 +4,18 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner.Part;
 import io.evenkeel.internal.exec.operator.MapOperator;
-import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
@@ -46,7 +43,9 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
                 .toList();
         if (counts.size() == 1) {
             return inTwoSteps(rows, key, parts);
-        } else if (Purity.isPure(key) && parts.stream().allMatch(part -> Purity.isPure(part.input())) && isScan(rows)) {
+        } else if (Purity.isPure(key)
+                && parts.stream().allMatch(part -> Purity.isPure(part.input()))
+                && Materializations.isRepeatableScan(rows)) {
             return separately(rows, key, parts, counts);
         }
         List<SerializableFunction<?, ?>> fields = new ArrayList<>(List.of(key));
@@ -60,15 +59,6 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
 
     static boolean isDistinct(Part part) {
         return part.combiner().equals(DistinctCount.COMBINER);
-    }
-
-    private static boolean isScan(PlanNode rows) {
-        return rows.determinism() == Determinism.DETERMINATE
-                && PlanOrder.of(rows).stream()
-                        .allMatch(node -> Purity.hasPureFunctions(node)
-                                && (node instanceof SourceNode source
-                                        ? source.source() instanceof FileSource<?>
-                                        : node instanceof PipeNode || node instanceof UnionNode));
     }
 
     private PlanNode separately(
@@ -98,7 +88,9 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted =
                 group -> group.key().value() == null ? 0L : 1L;
         List<Part> second = merging(parts);
-        second.set(distinct, new Part(Projections.untyped(isCounted), merging(Combiners.counting())));
+        second.set(
+                distinct,
+                new Part(Projections.untyped(isCounted), Combiners.merging(Combiners.untyped(Combiners.counting()))));
         return aggregate(
                 byFields(rows, List.of(key, parts.get(distinct).input()), parts),
                 Projections.inTurn(GroupedColumns.KEY, GroupedColumns.KEY),
@@ -126,17 +118,9 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         for (Part part : parts) {
             merging.add(new Part(
                     Projections.inTurn(GroupedColumns.VALUE, GroupedColumns.element(merging.size())),
-                    merging(part.combiner())));
+                    Combiners.merging(Combiners.untyped(part.combiner()))));
         }
         return merging;
-    }
-
-    private static Combiner<Object, Object> merging(Combiner<?, ?> combiner) {
-        if (combiner instanceof LongCombiner<?> longs) {
-            LongCombiner.Kind kind = longs.kind() == LongCombiner.Kind.COUNT ? LongCombiner.Kind.SUM : longs.kind();
-            return Combiners.untyped(new LongCombiner<Long>(kind));
-        }
-        return Combiners.merging(Combiners.untyped(combiner));
     }
 
     private PlanNode aggregate(

@@ -30,7 +30,10 @@ public record RowWork(
     static final int MAX_STEPS = 4;
 
     /** The number of inputs that a generated loop holds. Further ones get loops of their own. */
-    public static final int MAX_INPUTS = 6;
+    static final int MAX_INPUTS = 6;
+
+    /** The number of sums that share one generated loop. Further ones are ordinary inputs. */
+    public static final int MAX_SUMS = 8;
 
     /**
      * A map or a filter: exactly one of {@code function} and {@code condition} is null.

@@ -91,7 +91,7 @@ public record WorkPlan(
     /** Returns the sums that share one loop, by index. One or two take less time in the loops that all programs share. */
     private static Map<Integer, LateValues> lateSums(RecordLoops records, RowWork work, Reads values) {
         Map<Integer, Input> sums = new HashMap<>();
-        for (int i = 0; i < work.inputs().size() && sums.size() < RowWork.MAX_INPUTS; i++) {
+        for (int i = 0; i < work.inputs().size() && sums.size() < RowWork.MAX_SUMS; i++) {
             Input input = work.inputs().get(i);
             Reads read = input.reads(records.reads(), values);
             if (input.kind() == Kind.SUMMAND && input.function() != null && isPure(input, values, read)) {

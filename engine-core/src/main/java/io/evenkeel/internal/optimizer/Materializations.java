@@ -4,8 +4,10 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
@@ -13,6 +15,8 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.storage.StorageLevel;
 import java.util.Collections;
 import java.util.HashSet;
@@ -88,6 +92,16 @@ public final class Materializations {
      */
     public PlanNode forUnrelatedJobs(CallSite site, PlanNode rows) {
         return isPure(rows, true) ? rows : filled(site, rows, Lifetime.OF_DATASET);
+    }
+
+    /** Returns whether several stages of one job may each read the rows: they come from files, through pure functions only. */
+    public static boolean isRepeatableScan(PlanNode rows) {
+        return rows.determinism() == Determinism.DETERMINATE
+                && PlanOrder.of(rows).stream()
+                        .allMatch(node -> Purity.hasPureFunctions(node)
+                                && (node instanceof SourceNode source
+                                        ? source.source() instanceof FileSource<?>
+                                        : node instanceof PipeNode || node instanceof UnionNode));
     }
 
     /** A plan to count, and one with as many rows in each partition for later jobs. */

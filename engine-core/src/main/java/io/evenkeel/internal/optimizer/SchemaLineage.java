@@ -87,13 +87,15 @@ public final class SchemaLineage {
 
     /** Returns the schema of the class that a reader or a function has declared for the rows of a plan. */
     public static Optional<Schema> ofRowClass(PlanNode root) {
-        List<Schema> schemas = new SchemaLineage(Scope.ROW_CLASSES).follow(root);
-        return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
+        return single(new SchemaLineage(Scope.ROW_CLASSES).follow(root));
     }
 
     /** Returns the schema if the rows of a plan are proven to be {@link Row}s that all have it. */
     public static Optional<Schema> of(PlanNode root) {
-        List<Schema> schemas = possible(root);
+        return single(possible(root));
+    }
+
+    private static Optional<Schema> single(List<Schema> schemas) {
         return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
     }
 

@@ -39,6 +39,9 @@ public final class Combiners {
     public static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
         if (combiner instanceof MergingCombiner) {
             return combiner;
+        } else if ((Combiner<?, ?>) combiner instanceof LongCombiner<?> longs) {
+            LongCombiner.Kind kind = longs.kind() == LongCombiner.Kind.COUNT ? LongCombiner.Kind.SUM : longs.kind();
+            return untyped(new LongCombiner<Long>(kind));
         }
         return combiner.accumulator().stateDescriptor().isPresent()
                 ? new MergingCombiner(combiner)

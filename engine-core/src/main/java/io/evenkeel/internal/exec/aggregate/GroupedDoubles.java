@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     final int width;
     double[] combined = {};
-    long touched; // keeps the JIT from removing the reads of fetch
+    long touched; // keeps the JIT from removing the reads of prefetch
 
     GroupedDoubles(int width) {
         this.width = width;
     }
 
-    /** Prefetches the states of some groups, so that the cache misses overlap more than in a long loop. */
-    final void fetch(int[] groups, int count) {
+    @Override
+    final void prefetch(int[] groups, int count) {
         for (int row = 0; row < count && combined.length > ObjectSlots.FEW; row++) {
             touched += Double.doubleToRawLongBits(combined[id(groups[row]) * width]);
         }

@@ -57,7 +57,7 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
     boolean deferTo(LateSums sums, int[] groups, RowValues rows, int input) {
         LateValues late = rows.late(input);
         if (late != null) {
-            fetch(groups, rows.size());
+            prefetch(groups, rows.size());
             sums.include(new SumLoops.Sum(late, moments), combined);
         }
         return late != null;

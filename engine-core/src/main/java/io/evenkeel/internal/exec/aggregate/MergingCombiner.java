@@ -47,12 +47,12 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
 
         @Override
         void create(int group, @Nullable Object value) {
-            states.put(group, value);
+            put(group, value);
         }
 
         @Override
         void add(int group, @Nullable Object value) throws Exception {
-            states.merge(group, value);
+            merge(group, value);
         }
 
         @Override
@@ -100,6 +100,11 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         @Override
         void mergeAll(int[] groups, Batch partial) {
             states.mergeAll(groups, partial);
+        }
+
+        @Override
+        void prefetch(int[] groups, int count) {
+            states.prefetch(groups, count);
         }
 
         @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop that evaluates up to {@link RowWork#MAX_INPUTS} fields of a row and adds each to its sum. Consecutive
+ * The loop that evaluates up to {@link RowWork#MAX_SUMS} fields of a row and adds each to its sum. Consecutive
  * additions to one sum wait for each other, and those to different sums overlap only in a common loop. Stateless.
  */
 abstract class SumLoops {
@@ -42,6 +42,8 @@ abstract class SumLoops {
         private static final Sum SUM3 = sum(3);
         private static final Sum SUM4 = sum(4);
         private static final Sum SUM5 = sum(5);
+        private static final Sum SUM6 = sum(6);
+        private static final Sum SUM7 = sum(7);
 
         private static Sum sum(int index) {
             return index < SUMS.size() ? SUMS.get(index) : null;
@@ -62,6 +64,8 @@ abstract class SumLoops {
                     add(SUM3, value, states, 3, group);
                     add(SUM4, value, states, 4, group);
                     add(SUM5, value, states, 5, group);
+                    add(SUM6, value, states, 6, group);
+                    add(SUM7, value, states, 7, group);
                     if (counts != null) {
                         counts[group]++;
                     }
