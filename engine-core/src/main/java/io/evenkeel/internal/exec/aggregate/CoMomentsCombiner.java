@@ -41,12 +41,12 @@ public record CoMomentsCombiner<V>(
             @Override
             @SuppressWarnings("NullAway") // values may be null
             void add(int group, @Nullable V value) throws Exception {
-                CoMoments.add(combined, group * width, first.applyAsDouble(value), second.applyAsDouble(value));
+                CoMoments.add(states.values, at(group), first.applyAsDouble(value), second.applyAsDouble(value));
             }
 
             @Override
             void merge(int group, double @Nullable [] more) {
-                CoMoments.merge(combined, group * width, Objects.requireNonNull(more));
+                CoMoments.merge(states.values, at(group), Objects.requireNonNull(more));
             }
 
             @Override
@@ -54,7 +54,7 @@ public record CoMomentsCombiner<V>(
                 double[] firsts = rows.doubles(input);
                 double[] seconds = rows.doubles(input + 1);
                 for (int row = 0; row < rows.size(); row++) {
-                    CoMoments.add(combined, id(groups[row]) * CoMoments.WIDTH, firsts[row], seconds[row]);
+                    CoMoments.add(states.values, at(id(groups[row])), firsts[row], seconds[row]);
                 }
                 return input + 2;
             }

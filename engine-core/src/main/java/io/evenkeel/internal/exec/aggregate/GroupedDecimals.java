@@ -118,7 +118,7 @@ final class GroupedDecimals extends GroupedWords {
         if (late != null && form instanceof RowForm.Logical column && column.type() == DECIMAL) {
             addColumn(groups, rows, late, column, isPresent);
         } else if (late != null) {
-            sums.include(new SumLoops.Sum(late, null), this);
+            sums.include(new SumLoops.Sum(late, null, 0), this);
             sums.addAll(groups, rows);
         } else {
             for (int row = 0; row < rows.size(); row++) {

@@ -8,26 +8,36 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A fixed number of adjacent doubles per group. They start as -0.0, the identity of addition. */
+/** A fixed number of adjacent doubles per group, which start as -0.0. */
 abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
-    final int width;
-    double[] combined = {};
-    long touched; // keeps the JIT from removing the reads of prefetch
+    private final int width;
+    DoubleStates states = new DoubleStates();
+    int offset;
 
     GroupedDoubles(int width) {
         this.width = width;
+        states.reserve(width);
+    }
+
+    /** Moves to rows that it shares with others. There must be no groups yet. */
+    final void share(DoubleStates common) {
+        states = common;
+        offset = common.reserve(width);
+    }
+
+    /** Returns the index of the first slot of a group. */
+    final int at(int group) {
+        return group * states.width() + offset;
     }
 
     @Override
     final void prefetch(int[] groups, int count) {
-        for (int row = 0; row < count && combined.length > ObjectSlots.FEW; row++) {
-            touched += Double.doubleToRawLongBits(combined[id(groups[row]) * width]);
-        }
+        states.prefetch(groups, count, offset);
     }
 
     @Override
     final void put(int group, double @Nullable [] of) {
-        System.arraycopy(Objects.requireNonNull(of), 0, combined, group * width, width);
+        System.arraycopy(Objects.requireNonNull(of), 0, states.values, at(group), width);
     }
 
     @Override
@@ -35,7 +45,7 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
 
     @Override
     final double[] get(int group) {
-        return Arrays.copyOfRange(combined, group * width, (group + 1) * width);
+        return Arrays.copyOfRange(states.values, at(group), at(group) + width);
     }
 
     @Override
@@ -46,13 +56,15 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     @Override
     final void store(int first, Batch into) {
         for (int i = 0; i < width; i++) {
-            store(first * width + i, into.size(), into.column(i).open(into.size()));
+            store(at(first) + i, into.size(), into.column(i).open(into.size()));
         }
     }
 
     private void store(int from, int rows, long[] into) {
+        double[] all = states.values;
+        int stride = states.width();
         for (int row = 0; row < rows; row++) {
-            into[row] = Double.doubleToRawLongBits(combined[from + row * width]);
+            into[row] = Double.doubleToRawLongBits(all[from + row * stride]);
         }
     }
 
@@ -73,9 +85,7 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
 
     @Override
     final void resize(int groups) {
-        int before = combined.length;
-        combined = Arrays.copyOf(combined, Math.multiplyExact(groups, width));
-        Arrays.fill(combined, before, combined.length, -0.0);
+        states.resize(groups);
     }
 
     @Override

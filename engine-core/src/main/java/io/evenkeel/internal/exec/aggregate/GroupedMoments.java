@@ -22,33 +22,34 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
     @Override
     @SuppressWarnings("NullAway") // values may be null
     void create(int group, @Nullable V value) throws Exception {
-        moments.begin(combined, group * width, number.applyAsDouble(value));
+        moments.begin(states.values, at(group), number.applyAsDouble(value));
     }
 
     @Override
     @SuppressWarnings("NullAway") // values may be null
     void add(int group, @Nullable V value) throws Exception {
-        moments.add(combined, group * width, number.applyAsDouble(value));
+        moments.add(states.values, at(group), number.applyAsDouble(value));
     }
 
     @Override
     void merge(int group, double @Nullable [] more) {
-        moments.merge(combined, group * width, Objects.requireNonNull(more));
+        moments.merge(states.values, at(group), Objects.requireNonNull(more));
     }
 
     @Override
     int addAll(int[] groups, RowValues rows, int input) {
         double[] numbers = rows.doubles(input);
-        if (combined.length == 1) {
-            combined[0] = sum(combined[0], numbers, rows.size());
+        double[] all = states.values;
+        if (moments == Moments.SUM && all.length == states.width()) {
+            all[offset] = sum(all[offset], numbers, rows.size());
         } else if (moments == Moments.SUM) {
-            sum(combined, groups, numbers, rows.size());
+            sum(all, groups, numbers, rows.size());
         } else if (moments == Moments.COUNTED_SUM) {
-            addToCountedSums(combined, groups, numbers, rows.size());
+            addToCountedSums(all, groups, numbers, rows.size());
         } else if (moments == Moments.MEAN) {
-            addToMeans(combined, groups, numbers, rows.size());
+            addToMeans(all, groups, numbers, rows.size());
         } else {
-            addToAll(combined, groups, numbers, rows.size());
+            addToAll(all, groups, numbers, rows.size());
         }
         return input + 1;
     }
@@ -57,8 +58,7 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
     boolean deferTo(LateSums sums, int[] groups, RowValues rows, int input) {
         LateValues late = rows.late(input);
         if (late != null) {
-            prefetch(groups, rows.size());
-            sums.include(new SumLoops.Sum(late, moments), combined);
+            sums.include(new SumLoops.Sum(late, moments, offset), states);
         }
         return late != null;
     }
@@ -71,32 +71,30 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
         return sum;
     }
 
-    private static void sum(double[] all, int[] groups, double[] numbers, int rows) {
+    private void sum(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
-            all[id(groups[row])] += numbers[row];
+            all[at(id(groups[row]))] += numbers[row];
         }
     }
 
-    private static void addToCountedSums(double[] all, int[] groups, double[] numbers, int rows) {
+    private void addToCountedSums(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
-            Moments.addToCountedSum(all, 2 * id(groups[row]), numbers[row]);
+            Moments.addToCountedSum(all, at(id(groups[row])), numbers[row]);
         }
     }
 
-    private static void addToMeans(double[] all, int[] groups, double[] numbers, int rows) {
-        int width = Moments.MEAN.width();
+    private void addToMeans(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
-            Moments.addToMean(all, id(groups[row]) * width, numbers[row]);
+            Moments.addToMean(all, at(id(groups[row])), numbers[row]);
         }
     }
 
-    private static void addToAll(double[] all, int[] groups, double[] numbers, int rows) {
-        int width = Moments.ALL.width();
+    private void addToAll(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
             if (groups[row] < 0) {
-                Moments.ALL.begin(all, ~groups[row] * width, numbers[row]);
+                Moments.ALL.begin(all, at(~groups[row]), numbers[row]);
             } else {
-                Moments.addToAll(all, groups[row] * width, numbers[row]);
+                Moments.addToAll(all, at(groups[row]), numbers[row]);
             }
         }
     }
@@ -108,8 +106,9 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
             return;
         }
         long[] sums = rows.column(0).words(rows.size());
+        double[] all = states.values;
         for (int row = 0; row < rows.size(); row++) {
-            combined[id(groups[row])] += Double.longBitsToDouble(sums[row]);
+            all[at(id(groups[row]))] += Double.longBitsToDouble(sums[row]);
         }
     }
 }

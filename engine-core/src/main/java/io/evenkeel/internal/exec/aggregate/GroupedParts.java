@@ -24,6 +24,12 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     GroupedParts(List<Part> parts) {
         this.parts = parts.toArray(Part[]::new);
         this.accumulators = parts.stream().map(Part::accumulator).toList();
+        DoubleStates doubles = new DoubleStates();
+        for (GroupedAccumulator<?, ?> accumulator : accumulators) {
+            if (accumulator instanceof GroupedDoubles<?> slots) {
+                slots.share(doubles);
+            }
+        }
     }
 
     @Override

@@ -13,15 +13,17 @@ final class LateSums {
 
     private final List<SumLoops.Sum> sums = new ArrayList<>();
     private final List<Object> states = new ArrayList<>();
+    private DoubleStates doubles = new DoubleStates();
     private long @Nullable [] counts;
 
     private List<SumLoops.Sum> lastSums = List.of();
     private @Nullable SumLoops loops;
 
-    /** Includes a sum in the next pass. Its state is an array of doubles or a {@link GroupedDecimals}. */
+    /** Includes a sum in the next pass. Its state is in the {@link DoubleStates} that all sums of doubles share, or a {@link GroupedDecimals}. */
     void include(SumLoops.Sum sum, Object state) {
         sums.add(sum);
         states.add(state);
+        doubles = state instanceof DoubleStates shared ? shared : doubles;
     }
 
     /** Includes the row counts of the groups in the next pass. Returns false if that already has some. */
@@ -37,7 +39,8 @@ final class LateSums {
     void addAll(int[] groups, RowValues rows) throws Exception {
         try {
             if (!sums.isEmpty()) {
-                loops().addAll(groups, rows, counts, states.toArray());
+                doubles.prefetch(groups, rows.size(), 0);
+                loops().addAll(groups, rows, counts, doubles.values, states.toArray());
             } else if (counts != null) {
                 GroupedLongs.count(counts, groups, rows.size());
             }
@@ -51,7 +54,7 @@ final class LateSums {
     private SumLoops loops() {
         if (loops == null || !sums.equals(lastSums)) {
             lastSums = List.copyOf(sums);
-            loops = SumLoops.of(lastSums);
+            loops = SumLoops.of(lastSums, doubles.width());
         }
         return loops;
     }

@@ -15,27 +15,32 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class SumLoops {
 
-    /** @param moments those of a nullable sum or average of doubles; null for decimals */
-    record Sum(LateValues field, @Nullable Moments moments) {}
+    /**
+     * @param moments those of a nullable sum or average of doubles; null for decimals
+     * @param offset of those moments in a row of the {@link DoubleStates}
+     */
+    record Sum(LateValues field, @Nullable Moments moments, int offset) {}
 
-    /** Returns the loop for sums whose fields have the same maker and value function. */
-    static SumLoops of(List<Sum> sums) {
+    /** Returns the loop for sums whose fields have the same maker and value function, and for rows of doubles of a width. */
+    static SumLoops of(List<Sum> sums, int width) {
         List<Object> identity =
-                List.of(sums, sums.stream().map(sum -> sum.field().key()).toList());
+                List.of(sums, width, sums.stream().map(sum -> sum.field().key()).toList());
         LateValues first = sums.get(0).field();
         return first.loops(
                 identity,
                 SumLoops.class,
-                () -> TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(sums)));
+                () -> TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(sums, width)));
     }
 
-    /** Adds rows to the array or {@link GroupedDecimals} of each sum, and to {@code counts} unless it is null. */
-    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, Object[] states) throws Exception;
+    /** Adds rows to the doubles or the {@link GroupedDecimals} of each sum, and to {@code counts} unless it is null. */
+    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, double[] doubles, Object[] states)
+            throws Exception;
 
     /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
     @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants are as they were given
     static final class Template extends SumLoops {
         private static final List<Sum> SUMS = TemplateClass.constant(MethodHandles.lookup(), 0, List.class);
+        private static final int WIDTH = TemplateClass.constant(MethodHandles.lookup(), 1, Integer.class);
         private static final Sum SUM0 = sum(0);
         private static final Sum SUM1 = sum(1);
         private static final Sum SUM2 = sum(2);
@@ -50,7 +55,7 @@ abstract class SumLoops {
         }
 
         @Override
-        void addAll(int[] groups, RowValues rows, long[] counts, Object[] states) throws Exception {
+        void addAll(int[] groups, RowValues rows, long[] counts, double[] doubles, Object[] states) throws Exception {
             Vector[] columns = rows.columns();
             int row = 0;
             try {
@@ -58,14 +63,14 @@ abstract class SumLoops {
                     Object value =
                             SUM0.field().value().apply(SUM0.field().maker().make(columns, rows.positions[row]));
                     int group = GroupedAccumulator.id(groups[row]);
-                    add(SUM0, value, states, 0, group);
-                    add(SUM1, value, states, 1, group);
-                    add(SUM2, value, states, 2, group);
-                    add(SUM3, value, states, 3, group);
-                    add(SUM4, value, states, 4, group);
-                    add(SUM5, value, states, 5, group);
-                    add(SUM6, value, states, 6, group);
-                    add(SUM7, value, states, 7, group);
+                    add(SUM0, value, doubles, states, 0, group);
+                    add(SUM1, value, doubles, states, 1, group);
+                    add(SUM2, value, doubles, states, 2, group);
+                    add(SUM3, value, doubles, states, 3, group);
+                    add(SUM4, value, doubles, states, 4, group);
+                    add(SUM5, value, doubles, states, 5, group);
+                    add(SUM6, value, doubles, states, 6, group);
+                    add(SUM7, value, doubles, states, 7, group);
                     if (counts != null) {
                         counts[group]++;
                     }
@@ -76,17 +81,19 @@ abstract class SumLoops {
             }
         }
 
-        private static void add(Sum sum, Object value, Object[] states, int index, int group) throws Exception {
+        private static void add(Sum sum, Object value, double[] doubles, Object[] states, int index, int group)
+                throws Exception {
             if (sum == null) {
                 return;
             }
             Object term =
                     sum.field().input() == null ? value : sum.field().input().apply(value);
+            int at = group * WIDTH + sum.offset();
             if (sum.moments() == Moments.SUM) {
-                ((double[]) states[index])[group] += RowWork.summand((Double) term);
+                doubles[at] += RowWork.summand((Double) term);
             } else if (sum.moments() == Moments.COUNTED_SUM) {
-                ((double[]) states[index])[2 * group] += RowWork.summand((Double) term);
-                ((double[]) states[index])[2 * group + 1] += term == null ? 0 : 1;
+                doubles[at] += RowWork.summand((Double) term);
+                doubles[at + 1] += term == null ? 0 : 1;
             } else {
                 ((GroupedDecimals) states[index]).add(group, term);
             }
