@@ -22,6 +22,9 @@ final class DictionaryKeyTable extends GroupByHash {
     /** Whether the last batch had a new key, so that the next one probably has one too. */
     private boolean grew;
 
+    /** Null until strings arrive as objects. */
+    private @Nullable RecentStrings recent;
+
     DictionaryKeyTable(RowType type) {
         this(type, new DistinctValues(type.ownCodec()));
     }
@@ -86,6 +89,23 @@ final class DictionaryKeyTable extends GroupByHash {
 
     @Override
     public int add(@Nullable Object key) {
+        if (!(key instanceof String text) || size() == 0) {
+            return encodeAndAdd(key);
+        }
+        RecentStrings known = recent == null ? new RecentStrings() : recent;
+        recent = known;
+        if (!known.takes(text)) {
+            return encodeAndAdd(key);
+        }
+        int group = known.get(text);
+        if (group == RecentStrings.MISSING) {
+            group = encodeAndAdd(key);
+            known.put(text, group < 0 ? ~group : group);
+        }
+        return group;
+    }
+
+    private int encodeAndAdd(@Nullable Object key) {
         int next = size();
         Vector column = Objects.requireNonNull(batchOf(key), "the key type does not accept the key")
                 .column(0);

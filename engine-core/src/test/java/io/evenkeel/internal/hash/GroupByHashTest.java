@@ -101,6 +101,24 @@ final class GroupByHashTest {
         });
     }
 
+    /** Phases of few and of many distinct strings, so that the cache of recent ones hits, collides and pauses. */
+    @Test
+    void stringsThatArriveAsObjectsKeepTheirGroups() {
+        Random random = new Random(3);
+        GroupByHash table = GroupByHash.of(RowType.of(codecs.forValue("")));
+        Map<String, Integer> expected = new HashMap<>();
+        int[] wanted = new int[180_000];
+        int[] groups = new int[wanted.length];
+        for (int row = 0; row < wanted.length; row++) {
+            int number = random.nextInt(row < 20_000 || row > 40_000 ? 600 : 1 << 20);
+            String key = (random.nextBoolean() ? "Aa" : "BB") + number + "é".repeat(number % 7 == 0 ? 40 : 0);
+            Integer known = expected.putIfAbsent(key, expected.size());
+            wanted[row] = known == null ? ~(expected.size() - 1) : known;
+            groups[row] = table.add(key);
+        }
+        assertThat(Arrays.mismatch(groups, wanted)).isEqualTo(-1);
+    }
+
     @Test
     void singleIntegersAreFoundWhateverTheirRange() {
         Seeds.each("GroupByHashTest#single", 100, seed -> {
