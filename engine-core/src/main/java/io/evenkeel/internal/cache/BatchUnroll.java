@@ -45,14 +45,18 @@ final class BatchUnroll implements Closeable {
 
         @Override
         public int acceptAll(ColumnRows rows) throws Exception {
-            if (!rows.steps().isEmpty()) {
+            int added = full ? -1 : batches.addAll(rows);
+            if (added < 0) {
                 return rows.push(this);
-            } else if (full || !batches.addAll(rows)) {
-                return 0;
             }
-            progress.rows(rows.size());
+            progress.rows(added);
             look();
             return rows.size();
+        }
+
+        @Override
+        public boolean encodesStrings() {
+            return true;
         }
     }
 

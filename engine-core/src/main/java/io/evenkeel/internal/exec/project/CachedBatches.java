@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.FormInference;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
@@ -7,6 +8,7 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.PackedVector;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,13 @@ public final class CachedBatches {
     private List<VectorWriter> withDictionaries = List.of();
     private int size;
     private long completedBytes;
+
+    /** The last columnar input, and the filter for input like it; null if such input is added row by row. */
+    private @Nullable ColumnRows planned;
+
+    private @Nullable RowFilter filter;
+    private int[] positions = {};
+    private final Vector picked = new Vector();
 
     /** @param sizes measures the values that are kept as objects */
     public CachedBatches(ObjectSizes sizes) {
@@ -84,21 +93,42 @@ public final class CachedBatches {
         }
     }
 
-    /** Adds rows that have no steps. Returns false if they are too few to start batches of their form. */
-    public boolean addAll(ColumnRows rows) {
-        storeSampleBefore(rows);
+    /**
+     * Adds the rows of a batch that pass its pending filters, and returns their number. Returns -1 if they must be added one at a
+     * time: a step cannot run on columns, or they are too few to start batches of their form.
+     */
+    public int addAll(ColumnRows rows) throws FailedRowException {
+        if (!rows.isLike(planned)) {
+            planned = rows;
+            filter = rows.isMapped() ? null : RowFilter.of(rows, Batch.MAX_ROWS).orElse(null);
+        }
+        RowFilter conditions = filter;
+        if (conditions == null || (loops != rows.records() && rows.size() < ColumnRows.FEWEST_ROWS)) {
+            return -1;
+        }
+        storeSample(null); // the objects before these rows
         if (loops != rows.records()) {
-            if (rows.size() < ColumnRows.FEWEST_ROWS) {
-                return false;
-            }
             begin(rows.records());
             isInferred = false;
         }
-        for (int done = 0; done < rows.size(); ) {
-            int count = Math.min(rows.size() - done, Batch.MAX_ROWS - size);
+        positions = positions.length == 0 ? new int[Batch.MAX_ROWS] : positions;
+        int added = 0;
+        for (int start = 0; start < rows.size(); start += Batch.MAX_ROWS) {
+            int count = conditions.find(rows, start, Math.min(Batch.MAX_ROWS, rows.size() - start), positions);
+            copy(rows.columns(), count);
+            added += count;
+        }
+        return added;
+    }
+
+    /** Adds the rows at the first {@link #positions}. */
+    private void copy(Vector[] columns, int rows) {
+        for (int done = 0; done < rows; ) {
+            int count = Math.min(rows - done, Batch.MAX_ROWS - size);
             for (int column = 0; column < writers.length; column++) {
                 if (writers[column] != null) {
-                    writers[column].copy(rows.columns()[column], rows.place(done), count, size);
+                    picked.pick(columns[column], positions, done, done + count);
+                    writers[column].copy(picked, 0, count, size);
                 }
             }
             done += count;
@@ -106,14 +136,6 @@ public final class CachedBatches {
             if (size == Batch.MAX_ROWS) {
                 pack();
             }
-        }
-        return true;
-    }
-
-    /** Keeps the order of rows if a batch is going to be added after some objects. */
-    private void storeSampleBefore(ColumnRows rows) {
-        if (rows.size() >= ColumnRows.FEWEST_ROWS || loops == rows.records()) {
-            storeSample(null);
         }
     }
 

@@ -112,6 +112,42 @@ class CachedBatchesTest {
     }
 
     @Test
+    void filteredBatchesAreCopiedInColumns() throws Exception {
+        SplittableRandom random = new SplittableRandom(11);
+        CachedBatches source = new CachedBatches(new ObjectSizes());
+        List<Mixed> rows = new ArrayList<>();
+        for (int i = 0; i < 4 * Batch.MAX_ROWS; i++) {
+            rows.add(mixed(random, 50_000));
+            source.add(rows.get(i));
+        }
+        CachedBatches target = new CachedBatches(new ObjectSizes());
+        SerializablePredicate<Mixed> most = row -> row.number() % 3 != 0;
+        ColumnSink sink = new StepSink.Filtering(most, new ColumnSink() {
+            @Override
+            public boolean accept(Object row) {
+                throw new AssertionError("a row was passed on alone");
+            }
+
+            @Override
+            public int acceptAll(ColumnRows batch) throws Exception {
+                assertThat(target.addAll(batch)).isBetween(1, batch.size() - 1);
+                return batch.size();
+            }
+        });
+        CachedBatch.Reader reader = new CachedBatch.Reader();
+        for (CachedBatch batch : source.finish()) {
+            assertThat(reader.open(batch).offer(0, sink)).isEqualTo(batch.size());
+        }
+
+        List<Object> copied = new ArrayList<>();
+        for (CachedBatch batch : target.finish()) {
+            reader.open(batch).pushEach(0, copied::add);
+        }
+        assertThat(copied)
+                .isEqualTo(rows.stream().filter(row -> row.number() % 3 != 0).toList());
+    }
+
+    @Test
     void veryWideRowsComeOutAsTheyWentIn() throws Exception {
         SplittableRandom random = new SplittableRandom(7);
         List<@Nullable Object> rows = new ArrayList<>();
@@ -241,8 +277,8 @@ class CachedBatchesTest {
             }
 
             @Override
-            public int acceptAll(ColumnRows batch) {
-                assertThat(copies.addAll(batch)).isTrue();
+            public int acceptAll(ColumnRows batch) throws Exception {
+                assertThat(copies.addAll(batch)).isEqualTo(batch.size());
                 return batch.size();
             }
         };
