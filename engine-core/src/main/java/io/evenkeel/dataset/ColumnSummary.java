@@ -3,27 +3,34 @@ package io.evenkeel.dataset;
 import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.SqlKeys;
+import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.record.TextTable;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The statistics that {@link Dataset#describe} reports for one column. The figures are exact: one aggregation counts
- * every value of every column, and a second one summarizes the counts. Immutable.
+ * every value of the columns of one class, and a second one summarizes the counts. Immutable.
  *
  * @param min null if the values have no order
- * @param frequent the most frequent values as strings, with their counts
+ * @param frequent the most frequent values with their counts, as strings if they have no order; the smallest among equally frequent ones
  */
 record ColumnSummary(
         long count,
@@ -31,16 +38,16 @@ record ColumnSummary(
         long distinct,
         @Nullable Object min,
         @Nullable Object max,
-        List<Pair<String, Long>> frequent) {
+        List<Pair<Object, Long>> frequent) {
 
     private static final int FREQUENT_VALUES = 3;
 
     private static final ColumnSummary EMPTY = new ColumnSummary(0, 0, 0, null, null, List.of());
 
-    private static final Comparator<Pair<String, Long>> BY_FREQUENCY = Comparator.<Pair<String, Long>, Long>comparing(
+    private static final Comparator<Pair<Object, Long>> BY_FREQUENCY = Comparator.<Pair<Object, Long>, Long>comparing(
                     Pair::value)
             .reversed()
-            .thenComparing(Pair::key);
+            .thenComparing(Pair::key, NaturalOrder.nullsFirst());
 
     private static final Schema RESULT = Schema.of()
             .with("column", ColumnType.STRING)
@@ -53,50 +60,113 @@ record ColumnSummary(
             .with("frequent", ColumnType.map(ColumnType.STRING, ColumnType.LONG));
 
     static Dataset<Row> describe(Dataset<?> input, CallSite site) {
-        Dataset<Row> rows = RowConversions.toRows(input, site);
-        Schema schema = RowConversions.schema(rows, site);
-        Map<Integer, ColumnSummary> summaries = counts(rows, schema)
-                .mapToPair(cell -> Pair.of(
-                        cell.key().key(),
-                        of(
-                                cell.key().value(),
-                                cell.value(),
-                                schema.column(cell.key().key()).type())))
-                .reduceByKey(ColumnSummary::merge)
-                .collectAsMap();
-        List<Row> result = new ArrayList<>();
-        for (Schema.Column column : schema.columns()) {
-            result.add(summaries.getOrDefault(result.size(), EMPTY).row(column));
+        Materializations caches = input.session.materializations();
+        PlanNode stable = caches.forUnrelatedJobs(site, input.node);
+        try {
+            Dataset<Row> rows = RowConversions.toRows(new Dataset<>(input.session, stable), site);
+            Schema schema = RowConversions.schema(rows, site);
+            Map<Integer, ColumnSummary> summaries = new HashMap<>();
+            for (List<Integer> columns : columnsByClass(schema)) {
+                summaries.putAll(summarize(rows, schema, columns));
+            }
+            List<Row> result = new ArrayList<>();
+            for (Schema.Column column : schema.columns()) {
+                result.add(summaries.getOrDefault(result.size(), EMPTY).row(column));
+            }
+            return RowConversions.toRows(input.session.of(result), RESULT, site);
+        } finally {
+            if (!stable.equals(input.node)) {
+                caches.release(stable);
+            }
         }
-        return RowConversions.toRows(input.session.of(result), RESULT, site);
     }
 
-    /** Counts the values by column. A second aggregation merges those that only SQL treats as equal, if there can be any. */
-    private static Dataset<Pair<Pair<Integer, Object>, Long>> counts(Dataset<Row> rows, Schema schema) {
-        Dataset<Pair<Pair<Integer, Object>, Long>> counts = rows.<Pair<Integer, Object>>mapMulti(ColumnSummary::split)
+    /** Keys of one class are compared by their bytes, which is several times faster than comparing objects of mixed classes. */
+    private static Collection<List<Integer>> columnsByClass(Schema schema) {
+        return IntStream.range(0, schema.size())
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        column -> schema.column(column).type().javaClass(), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** Runs the job for some columns of one class. A second aggregation merges values that only SQL treats as equal, if there can be any. */
+    @SuppressWarnings("NullAway") // a pair may hold null
+    private static Map<Integer, ColumnSummary> summarize(Dataset<Row> rows, Schema schema, List<Integer> columns) {
+        int[] indexes = columns.stream().mapToInt(Integer::intValue).toArray();
+        Dataset<Pair<Pair<Integer, Object>, Long>> counts = rows.<Pair<Integer, Object>>mapMulti((row, cells) -> {
+                    for (int index : indexes) {
+                        cells.accept(Pair.of(index, row.get(index)));
+                    }
+                })
                 .mapToPair(cell -> Pair.of(cell, 1L))
                 .reduceByKey(Long::sum);
-        boolean areFinal = schema.columns().stream()
-                .map(Schema.Column::type)
-                .noneMatch(type -> SqlKeys.converts(type.javaClass()) && type.precision() == 0);
-        return areFinal
-                ? counts
-                : counts.aggregateBy(FieldAggregators.key(Pair::key), FieldAggregators.sumLong(Pair::value), Pair::of);
+        Class<?> type = schema.column(indexes[0]).type().javaClass();
+        if (SqlKeys.converts(type)
+                && columns.stream()
+                        .anyMatch(column -> schema.column(column).type().precision() == 0)) {
+            counts = counts.aggregateBy(
+                    FieldAggregators.key(Pair::key), FieldAggregators.sumLong(Pair::value), Pair::of);
+        }
+        boolean isOrdered = Comparable.class.isAssignableFrom(type);
+        return counts.mapPartitions((Iterator<Pair<Pair<Integer, Object>, Long>> cells) -> summarize(cells, isOrdered))
+                .mapToPair(summary -> summary)
+                .reduceByKey(ColumnSummary::merge)
+                .collectAsMap();
     }
 
-    @SuppressWarnings("NullAway") // a pair may hold null
-    private static void split(Row row, Consumer<Pair<Integer, Object>> cells) {
-        for (int i = 0; i < row.schema().size(); i++) {
-            cells.accept(Pair.of(i, row.get(i)));
-        }
+    /** Returns the summary of each column that occurs in some counts. */
+    private static Iterator<Pair<Integer, ColumnSummary>> summarize(
+            Iterator<Pair<Pair<Integer, Object>, Long>> cells, boolean isOrdered) {
+        Map<Integer, Builder> columns = new TreeMap<>();
+        cells.forEachRemaining(cell -> columns.computeIfAbsent(cell.key().key(), column -> new Builder(isOrdered))
+                .add(cell.key().value(), cell.value()));
+        return columns.entrySet().stream()
+                .map(column -> Pair.of(column.getKey(), column.getValue().build()))
+                .iterator();
     }
 
-    private static ColumnSummary of(@Nullable Object value, long count, ColumnType type) {
-        if (value == null) {
-            return new ColumnSummary(0, count, 0, null, null, List.of());
+    /** Summarizes distinct values. Confined to one thread. */
+    private static final class Builder {
+        private final boolean isOrdered;
+        private final List<Pair<Object, Long>> frequent = new ArrayList<>();
+        private long count;
+        private long nulls;
+        private long distinct;
+        private @Nullable Object min;
+        private @Nullable Object max;
+
+        Builder(boolean isOrdered) {
+            this.isOrdered = isOrdered;
         }
-        Object bound = Comparable.class.isAssignableFrom(type.javaClass()) ? value : null;
-        return new ColumnSummary(count, 0, 1, bound, bound, List.of(Pair.of(TextTable.text(value), count)));
+
+        void add(@Nullable Object value, long times) {
+            if (value == null) {
+                nulls += times;
+                return;
+            }
+            count += times;
+            distinct++;
+            if (isOrdered) {
+                min = min == null || NaturalOrder.compare(value, min) < 0 ? value : min;
+                max = NaturalOrder.compare(value, max) > 0 ? value : max;
+            }
+            Pair<Object, Long> last = frequent.size() < FREQUENT_VALUES ? null : frequent.get(FREQUENT_VALUES - 1);
+            if (last != null && times < last.value()) {
+                return;
+            }
+            Pair<Object, Long> candidate = Pair.of(isOrdered ? value : TextTable.text(value), times);
+            if (last == null || BY_FREQUENCY.compare(candidate, last) < 0) {
+                frequent.add(candidate);
+                frequent.sort(BY_FREQUENCY);
+                frequent.subList(Math.min(FREQUENT_VALUES, frequent.size()), frequent.size())
+                        .clear();
+            }
+        }
+
+        ColumnSummary build() {
+            return new ColumnSummary(count, nulls, distinct, min, max, List.copyOf(frequent));
+        }
     }
 
     private ColumnSummary merge(ColumnSummary other) {
@@ -114,7 +184,7 @@ record ColumnSummary(
 
     private Row row(Schema.Column column) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        frequent.forEach(value -> counts.putIfAbsent(value.key(), value.value()));
+        frequent.forEach(value -> counts.putIfAbsent(TextTable.text(value.key()), value.value()));
         return Row.of(
                 RESULT,
                 column.name(),

@@ -127,8 +127,7 @@ class PivotAndDescribeTest {
                             "SELECT count(v) a, count(*) - count(v) b, count(DISTINCT v) c, min(v) d, max(v) e" + from)
                     .first();
             Map<String, Long> frequent = new LinkedHashMap<>();
-            query("SELECT v, count(*) AS c" + from + " WHERE v IS NOT NULL GROUP BY v ORDER BY c DESC,"
-                            + " replace(v::VARCHAR, 'nan', 'NaN') LIMIT 3")
+            query("SELECT v, count(*) AS c" + from + " WHERE v IS NOT NULL GROUP BY v ORDER BY c DESC, v LIMIT 3")
                     .collect()
                     .forEach(row -> frequent.put(String.valueOf(row.get("v")), row.getLong("c")));
             expected.add(Stream.concat(figures.values().stream(), Stream.of(frequent))
