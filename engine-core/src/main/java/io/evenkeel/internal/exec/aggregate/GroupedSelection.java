@@ -16,6 +16,7 @@ import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -62,8 +63,14 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private boolean[] hasWinner = {};
     private @Nullable BatchView view;
 
-    /** The loops for the last input in columns, which remember what they have analysed. */
+    /** The loops for the last input in columns. */
     private @Nullable RecordLoops loops;
+
+    /** The last form of rows, the columns that their ranks read, and how they are copied; null if as objects. */
+    private @Nullable RecordLoops analysed;
+
+    private @Nullable BitSet rankColumns;
+    private @Nullable RowProjection wholeRows;
 
     GroupedSelection(Selection selection, CodecRegistry codecs) {
         this.rank = selection.rank();
@@ -186,8 +193,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private void storeWinners(ColumnRows values, int count) {
         pending.widen(values.row(winners[0]));
         Batch batch = new Batch(pending.rowType());
-        RowProjection whole = RowProjection.of(values, SameValue.function()).orElse(null);
-        if (whole != null && whole.project(values, winners, count, batch)) {
+        if (wholeRows != null && wholeRows.project(values, winners, count, batch)) {
             stored.put(batch, targets);
             return;
         }
@@ -222,8 +228,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             int size,
             IntConsumer onFailure) {
         flush();
-        IntFunction<@Nullable Object> pruned =
-                values.of(values.reads().components(rank)).byPosition();
+        if (values.records() != analysed) {
+            analysed = values.records();
+            rankColumns = values.reads().components(rank);
+            wholeRows = RowProjection.of(values, SameValue.function()).orElse(null);
+        }
+        IntFunction<@Nullable Object> pruned = values.of(rankColumns).byPosition();
         ranks.fetch(groups, size, 1);
         int count = 0;
         for (int row = 0; row < size; row++) {
