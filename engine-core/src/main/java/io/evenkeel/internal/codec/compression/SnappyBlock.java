@@ -28,8 +28,9 @@ public final class SnappyBlock {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int LONGEST_IN_TAG = 60;
-    private static final int SHORT = 2 * Long.BYTES;
-    private static final int PADDING = SHORT;
+
+    /** Elements up to this length are moved as two words, so arrays need this many bytes after their content. */
+    private static final int PADDING = 2 * Long.BYTES;
 
     /**
      * By the tag of a copy: its length in the low byte, and above that the bits of its offset that are in the tag. The CPU cannot
@@ -147,7 +148,7 @@ public final class SnappyBlock {
     }
 
     private static void move(byte[] source, int from, byte[] plain, int to, int length) {
-        if (length <= SHORT) {
+        if (length <= PADDING) {
             moveWord(source, from, plain, to);
             moveWord(source, from + Long.BYTES, plain, to + Long.BYTES);
         } else {

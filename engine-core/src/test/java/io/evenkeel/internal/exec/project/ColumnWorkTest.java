@@ -144,12 +144,12 @@ class ColumnWorkTest {
     }
 
     @Test
-    void leavesThreeToSixSumsToOneLoop() throws Exception {
+    void leavesThreeToEightSumsToOneLoop() throws Exception {
         RowWork.Input sum = new RowWork.Input(of(row -> row.number() / 2.0), RowWork.Kind.SUMMAND);
-        for (int sums : new int[] {2, 3, 8}) {
+        for (int sums : new int[] {2, 3, 10}) {
             RowWork work = new RowWork(List.of(), of(Row::word), new SameValue(), Collections.nCopies(sums, sum));
             WorkPlan plan = WorkPlan.of(rows().records(), work, false, false).orElseThrow();
-            assertThat(plan.late()).hasSize(sums == 2 ? 0 : Math.min(sums, 6));
+            assertThat(plan.late()).hasSize(sums == 2 ? 0 : Math.min(sums, 8));
         }
     }
 

@@ -230,7 +230,12 @@ final class FieldAggregatesTest {
                         .reduce(BigDecimal::add)
                         .orElse(null),
                 sum(group, sale -> sale.id() % 2 == 0 ? sale.weight() : null),
-                Arrays.asList(sum(group, sale -> sale.id() / 4.0), 0.0, sum(group, Sale::id)));
+                Arrays.asList(
+                        sum(group, sale -> sale.id() / 4.0),
+                        0.0,
+                        sum(group, Sale::id),
+                        sum(group, sale -> -sale.id()),
+                        sum(group, Sale::weight)));
     }
 
     /** More sums than one loop takes, at two levels and between other aggregates. All are exact in doubles. */
@@ -245,6 +250,8 @@ final class FieldAggregatesTest {
                         sumDouble((Sale sale) -> sale.id() / 4.0),
                         sumDouble((Sale sale) -> -0.0),
                         sumDouble(Sale::id),
+                        sumDouble((Sale sale) -> -sale.id()),
+                        sumDouble(Sale::weight),
                         Arrays::<Object>asList),
                 Arrays::<Object>asList);
         List<Sale> most = sales.stream().filter(sale -> sale.id() % 5 > 0).toList();
