@@ -88,14 +88,14 @@ final class RequiredColumns {
                 .flatMap(RequiredColumns::records);
     }
 
-    /** Returns the rows of the source if a node returns file records, at most filtered by pure predicates. */
+    /** Returns the rows of the source if a node returns file records, at most limited, or filtered by pure predicates. */
     private static Optional<ScannedRows> records(PlanNode node) {
         List<Object> predicates = new ArrayList<>();
         PlanNode at = node;
         while (at instanceof PipeNode || at instanceof CacheNode) {
             if (at instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
                 predicates.add(filter.predicate());
-            } else if (at instanceof PipeNode pipe && !(pipe.operator() instanceof NameOperator)) {
+            } else if (at instanceof PipeNode pipe && !passesRows(pipe.operator())) {
                 return Optional.empty();
             }
             at = at.inputs().get(0);
@@ -169,7 +169,12 @@ final class RequiredColumns {
         if (operator instanceof TopOperator) {
             return ofRows.and(PartsRead.of(PartsRead.KEY, PartsRead.ALL));
         }
-        return operator instanceof NameOperator || operator instanceof LimitOperator ? ofRows : PartsRead.ALL;
+        return passesRows(operator) ? ofRows : PartsRead.ALL;
+    }
+
+    /** Returns whether an operator passes on rows without reading them. */
+    private static boolean passesRows(Operator<?, ?> operator) {
+        return operator instanceof NameOperator || operator instanceof LimitOperator;
     }
 
     private static PartsRead readByExchange(ExchangeNode exchange, PartsRead ofValues) {
@@ -202,6 +207,8 @@ final class RequiredColumns {
                         && aggregate.combiner().keepsFirstValue())) {
             return ofRows.value();
         }
-        return operator instanceof ReduceOperator.Sort ? ofRows : PartsRead.ALL;
+        return operator instanceof ReduceOperator.Sort || operator instanceof ReduceOperator.Rows
+                ? ofRows
+                : PartsRead.ALL;
     }
 }

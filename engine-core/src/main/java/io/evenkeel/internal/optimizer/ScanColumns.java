@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
+import io.evenkeel.internal.exec.operator.LimitOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
@@ -68,6 +69,8 @@ final class ScanColumns {
             List<Reader> all = new ArrayList<>(readers);
             all.add(new Reader(node, List.of(filter.predicate())));
             return readers.isEmpty() ? List.of(new Reader(node, List.of())) : all;
+        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof LimitOperator && !readers.isEmpty()) {
+            return readers;
         }
         return List.of(new Reader(node, List.of()));
     }

@@ -63,7 +63,18 @@ public sealed interface ReduceOperator extends Serializable {
     }
 
     /** The values as they come, in map order; keys are not looked at. */
-    record Rows() implements ReduceOperator {
+    record Rows(boolean isPartial) implements ReduceOperator {
+
+        /** Creates the operator for whole records. */
+        public Rows() {
+            this(false);
+        }
+
+        @Override
+        public ReduceOperator partial() {
+            return new Rows(true);
+        }
+
         @Override
         public String describe() {
             return "read rows";

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -57,11 +58,12 @@ public record LimitOperator<T>(long count, boolean isFinal) implements Operator<
         public boolean forEachRemaining(Sink<? super T> sink) throws Exception {
             wantsMore = true;
             if (remaining > 0) {
-                input.forEachRemaining(row -> {
+                Sink<T> counting = row -> {
                     remaining--;
                     wantsMore = sink.accept(row);
                     return wantsMore && remaining > 0;
-                });
+                };
+                input.forEachRemaining(RowWiseSink.before(counting, sink));
             }
             return wantsMore;
         }

@@ -140,6 +140,19 @@ class OptimizerRulesTest {
 
     @ParameterizedTest
     @EnumSource
+    void aLimitReadsOnlyTheRequiredColumns(Switch state) {
+        assertPrunedOnce(state, sales -> sales.filter(sale -> sale.shop() == 0).limit(2), 0, SHOPS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRepartitionReadsOnlyTheRequiredColumns(Switch state) {
+        assertPrunedOnce(
+                state, sales -> sales.repartition(3).filter(sale -> sale.shop() < 2 && sale.cents() < 2), 0, 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void distinctByReadsOnlyTheRequiredColumns(Switch state) {
         assertPrunedOnce(state, sales -> sales.distinctBy(sale -> sale.shop() % 2), 0, 1);
     }
