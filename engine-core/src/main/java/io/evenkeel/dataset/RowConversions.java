@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.lambda.Reflective;
 import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
@@ -82,7 +83,7 @@ final class RowConversions {
 
     /** @param layout null if the schema was declared: named parts are then matched by name, and others by position */
     private record ToRow(Schema schema, @Nullable TableLayout layout)
-            implements SerializableFunction<Object, Row>, RowProducer {
+            implements SerializableFunction<Object, Row>, RowProducer, Reflective {
 
         @Override
         public Row apply(@Nullable Object value) {

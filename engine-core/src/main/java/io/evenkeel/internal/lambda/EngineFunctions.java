@@ -44,6 +44,9 @@ final class EngineFunctions {
             findings.read(argument, some.read());
             return Optional.of(Computed.UNKNOWN);
         }
+        if (function instanceof Reflective) {
+            return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
+        }
         if (function instanceof StateFunction state) {
             findings.read(argument, PartsRead.ALL);
             findings.mayThrow();
