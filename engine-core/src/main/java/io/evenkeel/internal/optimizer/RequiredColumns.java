@@ -128,7 +128,9 @@ final class RequiredColumns {
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             PartsRead ofNode = read.getOrDefault(node, PartsRead.NOTHING);
-            if (node instanceof ReduceNode reduce) {
+            if (node instanceof ReduceNode reduce && isPlacedByScanOrder(reduce)) {
+                add(reduce.exchanges().get(0), ofNode);
+            } else if (node instanceof ReduceNode reduce) {
                 for (int side = 0; side < reduce.exchanges().size(); side++) {
                     add(reduce.exchanges().get(side), readByReducer(reduce.operator(), side, ofNode));
                 }
@@ -152,6 +154,15 @@ final class RequiredColumns {
             }
         }
         return read;
+    }
+
+    /**
+     * Returns whether a node is a repartition or a limit of the rows of a scan. Both choose rows by their position, and after a
+     * shuffle that can depend on the columns. Two actions would then disagree about which rows a partition has.
+     */
+    private static boolean isPlacedByScanOrder(ReduceNode reduce) {
+        return reduce.operator() instanceof ReduceOperator.Rows
+                && wholeRecords(reduce.exchanges().get(0)).isPresent();
     }
 
     private void add(PlanNode node, PartsRead more) {
@@ -207,8 +218,6 @@ final class RequiredColumns {
                         && aggregate.combiner().keepsFirstValue())) {
             return ofRows.value();
         }
-        return operator instanceof ReduceOperator.Sort || operator instanceof ReduceOperator.Rows
-                ? ofRows
-                : PartsRead.ALL;
+        return operator instanceof ReduceOperator.Sort ? ofRows : PartsRead.ALL;
     }
 }
