@@ -508,17 +508,15 @@ public final class EngineSession implements AutoCloseable {
         execute(plan, optimized, action, allPartitions(optimized), site, results);
     }
 
-    /** Runs an action on some partitions, which the optimizer therefore preserves. Returns the plan that ran. */
-    <T, R> PlanNode run(
+    /** Runs an action on some partitions, which the optimizer therefore preserves. */
+    <T, R> void run(
             PlanNode plan,
             PartitionAction<T, R> action,
             List<PartitionIndex> partitions,
             CallSite site,
             ResultHandler<R> results) {
         prepare(plan, action, site);
-        PlanNode optimized = optimizer.optimize(plan, action, true);
-        execute(plan, optimized, action, partitions, site, results);
-        return optimized;
+        execute(plan, optimizer.optimize(plan, action, true), action, partitions, site, results);
     }
 
     long versionOf(ShuffleId shuffle) {
@@ -537,7 +535,7 @@ public final class EngineSession implements AutoCloseable {
                 .toList();
     }
 
-    private void prepare(PlanNode plan, PartitionAction<?, ?> action, CallSite site) {
+    void prepare(PlanNode plan, PartitionAction<?, ?> action, CallSite site) {
         requireOpen();
         runner.requireProgram(site);
         releaseWhatHasGone();
@@ -545,7 +543,7 @@ public final class EngineSession implements AutoCloseable {
         CsvCuts.settle(this, plan);
     }
 
-    private <T, R> void execute(
+    <T, R> void execute(
             PlanNode plan,
             PlanNode optimized,
             PartitionAction<T, R> action,

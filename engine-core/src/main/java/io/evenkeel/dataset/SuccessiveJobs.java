@@ -1,5 +1,6 @@
 package io.evenkeel.dataset;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
@@ -14,10 +15,12 @@ import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of one action that computes a few partitions at a time. They must all read the same version of a
- * shuffle that is indeterminate or places rows by their values, because a recomputed one may have its rows in other partitions. Thread-safe: a concurrent map.
+ * The jobs of one action that computes a few partitions at a time. They share one optimized plan, and must all read the same
+ * version of a shuffle that is indeterminate or places rows by their values, because another one may have its rows in other
+ * partitions. Thread-safe: a lock for the plan, and a concurrent map.
  */
 final class SuccessiveJobs {
 
@@ -26,20 +29,32 @@ final class SuccessiveJobs {
     private final CallSite site;
     private final Map<ShuffleId, Long> versions = new ConcurrentHashMap<>();
 
+    @GuardedBy("this")
+    private @Nullable PlanNode shared;
+
     SuccessiveJobs(EngineSession session, PlanNode plan, CallSite site) {
         this.session = session;
         this.plan = plan;
         this.site = site;
     }
 
-    /** Runs the next job. Its results must be discarded if this fails. */
+    /** Runs the next job. Its action must read the same columns as the first. Its results must be discarded if this fails. */
     <T, R> void run(PartitionAction<T, R> action, List<PartitionIndex> partitions, ResultHandler<R> results) {
-        PlanNode optimized = session.run(plan, action, partitions, site, results);
+        session.prepare(plan, action, site);
+        PlanNode optimized = optimized(action);
+        session.execute(plan, optimized, action, partitions, site, results);
         for (PlanNode node : PlanOrder.of(optimized)) {
             if (node instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
                 requireSameVersion(exchange.shuffle());
             }
         }
+    }
+
+    private synchronized PlanNode optimized(PartitionAction<?, ?> action) {
+        if (shared == null) {
+            shared = session.optimizer().optimize(plan, action, true);
+        }
+        return shared;
     }
 
     private void requireSameVersion(ShuffleId shuffle) {

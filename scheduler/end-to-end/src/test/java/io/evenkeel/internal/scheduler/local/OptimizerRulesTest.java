@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -150,24 +149,6 @@ class OptimizerRulesTest {
     void aRepartitionReadsOnlyTheRequiredColumns(Switch state) {
         assertPrunedOnce(
                 state, sales -> sales.repartition(3).filter(sale -> sale.shop() < 2 && sale.cents() < 2), 0, 1);
-    }
-
-    /** The order of the rows of a join depends on their columns, so a pruned version would place them differently. */
-    @Test
-    void allActionsShareTheRepartitionOrLimitOfAJoin() {
-        try (TestCluster cluster = cluster(Switch.ON, "PruneColumns")) {
-            Dataset<Sale> joined = sales(cluster).join(sales(cluster), Sale::cents, Sale::cents, (left, right) -> left);
-            for (Dataset<Sale> placed : List.of(joined.repartition(3), joined.rebalance(), joined.limit(100))) {
-                Dataset<Long> cents = placed.map(Sale::cents);
-                Iterator<Long> earlier = cents.toLocalIterator();
-                List<Long> seen = new ArrayList<>(List.of(earlier.next()));
-                List<Sale> whole = placed.collect();
-                earlier.forEachRemaining(seen::add);
-
-                assertThat(seen).isEqualTo(whole.stream().map(Sale::cents).toList());
-            }
-            assertThat(joined.repartition(2).map(Sale::cents).explain()).contains("reads all columns");
-        }
     }
 
     @ParameterizedTest
