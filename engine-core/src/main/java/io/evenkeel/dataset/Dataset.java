@@ -357,7 +357,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         Samples.requireFraction(site, fraction, withReplacement);
         DrawingOperator<T, T> operator = withReplacement
                 ? new ResampleOperator<>(fraction, seed, new RowOffsets())
-                : new SampleOperator<>("sample", 0, fraction, seed, new RowOffsets());
+                : new SampleOperator<>(false, 0, fraction, seed, new RowOffsets());
         return new Dataset<>(session, new SamplePlacement(session.nodeFactory(), site, node).draw(operator));
     }
 
@@ -381,7 +381,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         for (int i = 0; i < weights.length; i++) {
             before += weights[i];
             double to = i == weights.length - 1 ? 1 : before / sum;
-            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>("randomSplit", from, to, seed, places))));
+            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>(true, from, to, seed, places))));
             from = to;
         }
         return parts;

@@ -24,7 +24,6 @@ final class Numbering {
     static <T> PlanNode byIndex(Dataset<T> input, CallSite site) {
         int partitions = input.node.partitions();
         if (partitions == 1) {
-            input.session.optimizer().pin(input.node);
             return input.pipeInOrder(
                     site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", new long[1], 1, new long[0], behind()));
         }
@@ -44,7 +43,6 @@ final class Numbering {
     /** Numbers the rows uniquely, leaving gaps if partitions differ in size. */
     static <T> PlanNode unique(Dataset<T> rows, CallSite site) {
         int partitions = rows.node.partitions();
-        rows.session.optimizer().pin(rows.node);
         return rows.pipeInOrder(
                 site,
                 new NumberOperator<T, Pair<T, Long>>(

@@ -112,13 +112,6 @@ public final class Materializations {
      * stored.
      */
     public Countable forCounting(CallSite site, PlanNode rows) {
-        Countable countable = countable(site, rows);
-        Optimizer optimizer = factory.optimizer();
-        optimizer.pin(optimizer.withCachedData(countable.counted()));
-        return countable;
-    }
-
-    private Countable countable(CallSite site, PlanNode rows) {
         if (isPure(rows, false)) {
             return new Countable(rows, rows);
         }
@@ -126,7 +119,7 @@ public final class Materializations {
         if (!stored.equals(rows) || !(rows instanceof PipeNode map && map.operator() instanceof MapOperator<?, ?>)) {
             return new Countable(stored, stored);
         }
-        Countable input = countable(site, map.input());
+        Countable input = forCounting(site, map.input());
         return new Countable(
                 input.counted(),
                 input.rows().equals(map.input())

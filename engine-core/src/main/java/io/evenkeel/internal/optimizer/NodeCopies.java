@@ -51,12 +51,13 @@ final class NodeCopies {
     }
 
     /**
-     * Returns the nodes that a rule may replace: all but sources, shared caches and the nodes upstream of these.
+     * Returns the nodes that a rule may replace: all but sources, shared caches, the {@link SplitInputs} and the nodes
+     * upstream of these.
      *
      * @param nodes a plan in {@link PlanOrder}
      */
     static Set<PlanNode> replaceable(List<PlanNode> nodes) {
-        Set<PlanNode> fixed = new HashSet<>();
+        Set<PlanNode> fixed = SplitInputs.orderDependent(nodes);
         Set<PlanNode> replaceable = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);

@@ -20,7 +20,7 @@ public final class Optimizer {
     private final JoinDecisions joins = new JoinDecisions();
     private final RemoveRedundantExchange removeRedundantExchange;
     private final Rule useCachedData;
-    private final PruneColumns pruneColumns;
+    private final Rule pruneColumns;
     private final BroadcastSmallSide broadcastSmallSide;
     private final Rule assignSampleOffsets;
     private final List<Rule> rules;
@@ -59,11 +59,6 @@ public final class Optimizer {
     /** Returns a plan that reads the datasets that are cached now, for an operator that fixes its input when it is built. */
     public PlanNode withCachedData(PlanNode plan) {
         return apply(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
-    }
-
-    /** Makes all jobs compute these rows with the same shuffles, so that they may identify a row by its position. */
-    public void pin(PlanNode rows) {
-        pruneColumns.pin(rows);
     }
 
     /** Prunes the plan below a cache. Later rules leave that plan alone, since all jobs must cache the same partitions. */

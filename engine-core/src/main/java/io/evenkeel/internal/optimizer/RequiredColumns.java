@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,20 +43,17 @@ final class RequiredColumns {
 
     private final Map<PlanNode, PartsRead> read = new HashMap<>();
 
-    private RequiredColumns(Set<PlanNode> pinned) {
-        pinned.forEach(node -> add(node, PartsRead.ALL));
-    }
+    private RequiredColumns() {}
 
     /**
      * Returns the exchanges and top-n inputs whose values are unchanged file records, each with a value function that
      * selects the required columns. That is {@link SameValue} if all are required.
      *
-     * @param nodes a plan in {@link PlanOrder}
      * @param readers the functions through which the action reads rows; null if it may read every column
-     * @param pinned nodes whose rows are read whole
      */
     static Map<PlanNode, SerializableFunction<Object, Object>> of(
-            List<PlanNode> nodes, @Nullable List<SerializableFunction<Object, Object>> readers, Set<PlanNode> pinned) {
+            PlanNode root, @Nullable List<SerializableFunction<Object, Object>> readers) {
+        List<PlanNode> nodes = PlanOrder.of(root);
         Map<PlanNode, ScannedRows> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
             if (node instanceof ExchangeNode exchange && keepsValues(exchange)) {
@@ -68,7 +64,7 @@ final class RequiredColumns {
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
         if (!whole.isEmpty() && nodes.size() <= MAX_NODES) {
-            Map<PlanNode, PartsRead> read = new RequiredColumns(pinned).follow(nodes, readBy(readers));
+            Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
             whole.forEach((node, rows) -> {
                 PartsRead ofNode = read.getOrDefault(node, PartsRead.ALL);
                 PartsRead ofValues = node instanceof ExchangeNode ? ofNode : ofNode.value();
@@ -128,7 +124,7 @@ final class RequiredColumns {
 
     /** Returns what is read of the rows of each node, or of the values of an exchange. */
     private Map<PlanNode, PartsRead> follow(List<PlanNode> nodes, PartsRead ofLast) {
-        add(nodes.get(nodes.size() - 1), ofLast);
+        read.put(nodes.get(nodes.size() - 1), ofLast);
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             PartsRead ofNode = read.getOrDefault(node, PartsRead.NOTHING);

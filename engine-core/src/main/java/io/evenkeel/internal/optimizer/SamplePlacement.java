@@ -54,7 +54,6 @@ public final class SamplePlacement {
             case UNCOUNTED -> factory.cache(site, spread, StorageLevel.MEMORY_AND_DISK_SER);
             case LOST -> broughtTogether(spread);
         };
-        factory.optimizer().pin(input);
     }
 
     /** Returns the plan with a sampling operator appended. Repeated calls sample the same rows. */

@@ -136,14 +136,34 @@ final class ShuffleVersionsTest {
     @EnumSource
     void numberedRowsKeepTheirNumbers(Plan plan) {
         Dataset<Sale> joined = joined();
-        Dataset<Integer> numbers = plan.numbers.apply(joined);
-        for (Dataset<Pair<Integer, Long>> numbered : List.of(numbers.zipWithIndex(), numbers.zipWithUniqueId())) {
-            Dataset<Integer> both =
-                    numbered.map(row -> row.key() * 4 * ROWS + row.value().intValue());
-            List<Integer> first = both.collect();
+        Dataset<Pair<Integer, Long>> numbered = plan.numbers.apply(joined).zipWithIndex();
+        List<Pair<Integer, Long>> first = numbered.collect();
+        assertThat(joined.collect()).hasSize(ROWS);
 
-            assertDistinct(first, plan);
-            assertThat(besideWholeRecords(both, joined).equals(first)).isTrue();
+        assertDistinct(first.stream().map(Pair::value).toList(), plan);
+        assertThat(numbered.collect().equals(first)).isTrue();
+    }
+
+    @Test
+    void oneJobSeesOneChoiceAmongTies() {
+        Dataset<Sale> top = joined().sortBy(sale -> sale.id() % 2).limit(1_000);
+        Dataset<Integer> ids = top.map(Sale::id);
+        List<Dataset<Integer>> parts = ids.randomSplit(new double[] {1, 1}, 1);
+        Dataset<Integer> numbered = ids.zipWithIndex().map(Pair::key);
+        assertThat(numbered.count()).isEqualTo(1_000);
+        assertThat(parts.get(0).count()).isBetween(400L, 600L);
+
+        for (Dataset<Integer> same : List.of(numbered, parts.get(0).union(parts.get(1)))) {
+            assertThat(top.semiJoin(same, Sale::id, id -> id).collect().size()).isEqualTo(1_000);
         }
+    }
+
+    @Test
+    void aSplitFixesOnlyThePlanOfWhatDependsOnOrder() {
+        double[] halves = {1, 1};
+        Dataset<Integer> ids = joined().map(Sale::id);
+
+        assertThat(ids.randomSplit(halves, 1).get(0).explain()).contains("PruneColumns");
+        assertThat(ids.limit(5).randomSplit(halves, 1).get(0).explain()).doesNotContain("PruneColumns");
     }
 }
