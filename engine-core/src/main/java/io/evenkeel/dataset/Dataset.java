@@ -328,6 +328,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     /**
      * Pairs each row with its index in the dataset, starting at 0. If there is more than one partition, this call
      * immediately runs a job that counts the rows of each. A later job fails if a partition's count has changed.
+     * After a shuffle, rows may get other indexes in another action, unless the result is cached.
      */
     public KeyedDataset<T, Long> zipWithIndex() {
         CallSite site = CallSites.of("zipWithIndex");
@@ -357,7 +358,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         Samples.requireFraction(site, fraction, withReplacement);
         DrawingOperator<T, T> operator = withReplacement
                 ? new ResampleOperator<>(fraction, seed, new RowOffsets())
-                : new SampleOperator<>(false, 0, fraction, seed, new RowOffsets());
+                : new SampleOperator<>("sample", 0, fraction, seed, new RowOffsets());
         return new Dataset<>(session, new SamplePlacement(session.nodeFactory(), site, node).draw(operator));
     }
 
@@ -374,14 +375,14 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
                     site + ": weights must not be negative or all 0: " + Arrays.toString(weights));
         }
         List<Dataset<T>> parts = new ArrayList<>();
-        SamplePlacement rows = new SamplePlacement(session.nodeFactory(), site, node);
+        SamplePlacement rows = SamplePlacement.ofSplit(session.nodeFactory(), site, node);
         RowOffsets places = new RowOffsets();
         double from = 0;
         double before = 0;
         for (int i = 0; i < weights.length; i++) {
             before += weights[i];
             double to = i == weights.length - 1 ? 1 : before / sum;
-            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>(true, from, to, seed, places))));
+            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>("randomSplit", from, to, seed, places))));
             from = to;
         }
         return parts;

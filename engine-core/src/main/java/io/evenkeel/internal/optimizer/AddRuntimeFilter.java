@@ -26,11 +26,13 @@ final class AddRuntimeFilter extends OptionalRule {
     private final PlanContext context;
     private final Estimates estimates;
     private final JoinDecisions joins;
+    private final SplitInputs splits;
     private final NodeCopies copies;
     private final NodeCopies filtered;
 
-    AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins) {
+    AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins, SplitInputs splits) {
         super(RuleName.ADD_RUNTIME_FILTER);
+        this.splits = splits;
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
@@ -51,6 +53,7 @@ final class AddRuntimeFilter extends OptionalRule {
         }
         return NodeCopies.rewriteUp(
                 nodes,
+                splits,
                 (node, inputs) -> JoinDecisions.isShuffleJoin(node) && !produced(node)
                         ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs))
                         : copies.withInputs(node, inputs));

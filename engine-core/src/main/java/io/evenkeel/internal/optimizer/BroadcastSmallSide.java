@@ -29,12 +29,14 @@ final class BroadcastSmallSide extends OptionalRule {
     private final Estimates estimates;
     private final JoinDecisions joins;
     private final SelectivityEstimator selectivity;
+    private final SplitInputs splits;
     private final NodeCopies copies;
     private final NodeCopies broadcasts;
     private final ComputedSides computed;
 
-    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins) {
+    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins, SplitInputs splits) {
         super(RuleName.BROADCAST_SMALL_SIDE);
+        this.splits = splits;
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
@@ -59,7 +61,7 @@ final class BroadcastSmallSide extends OptionalRule {
                 nodes,
                 request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
-        return NodeCopies.rewriteUp(nodes, (node, inputs) -> {
+        return NodeCopies.rewriteUp(nodes, splits, (node, inputs) -> {
             if (!JoinDecisions.isShuffleJoin(node) || joins.of(node).isPresent()) {
                 return copies.withInputs(node, inputs);
             }
@@ -80,7 +82,7 @@ final class BroadcastSmallSide extends OptionalRule {
 
     /** Makes the joins of a plan that is not broadcast, as below a cache, read the sides that {@code explain()} fetched. */
     PlanNode withFetchedSides(PlanNode plan) {
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), (node, inputs) -> {
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), splits, (node, inputs) -> {
             if (JoinDecisions.isShuffleJoin(node)) {
                 computed.shuffled(node);
             }

@@ -56,13 +56,14 @@ final class NodeCopies {
      *
      * @param nodes a plan in {@link PlanOrder}
      */
-    static Set<PlanNode> replaceable(List<PlanNode> nodes) {
-        Set<PlanNode> fixed = SplitInputs.orderDependent(nodes);
+    private static Set<PlanNode> replaceable(List<PlanNode> nodes, SplitInputs splits) {
+        Set<PlanNode> fixed = new HashSet<>();
         Set<PlanNode> replaceable = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             if (node instanceof SourceNode
                     || (node instanceof CacheNode cache && !cache.isReplaceable())
+                    || splits.contains(node)
                     || fixed.contains(node)) {
                 fixed.addAll(node.inputs());
             } else {
@@ -77,8 +78,9 @@ final class NodeCopies {
      *
      * @param rewrite receives a node and its rewritten inputs
      */
-    static PlanNode rewriteUp(List<PlanNode> nodes, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
-        Set<PlanNode> replaceable = replaceable(nodes);
+    static PlanNode rewriteUp(
+            List<PlanNode> nodes, SplitInputs splits, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
+        Set<PlanNode> replaceable = replaceable(nodes, splits);
         Map<PlanNode, PlanNode> rewritten = new HashMap<>();
         for (PlanNode node : nodes) {
             if (replaceable.contains(node)) {

@@ -18,6 +18,7 @@ public final class Optimizer {
     private final OptimizerSettings settings;
     private final CacheRegistry caches = new CacheRegistry();
     private final JoinDecisions joins = new JoinDecisions();
+    private final SplitInputs splitInputs = new SplitInputs();
     private final RemoveRedundantExchange removeRedundantExchange;
     private final Rule useCachedData;
     private final Rule pruneColumns;
@@ -29,15 +30,15 @@ public final class Optimizer {
         this.settings = settings;
         this.removeRedundantExchange = new RemoveRedundantExchange(settings);
         this.useCachedData = new UseCachedData(caches, new NodeCopies(context, joins), context, this::pruneCacheInput);
-        this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins));
+        this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins), splitInputs);
         this.assignSampleOffsets = new AssignSampleOffsets(context);
         Estimates estimates = new Estimates();
-        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins);
+        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, splitInputs);
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,
                 broadcastSmallSide,
-                new AddRuntimeFilter(context, estimates, joins),
+                new AddRuntimeFilter(context, estimates, joins, splitInputs),
                 assignSampleOffsets);
     }
 
@@ -59,6 +60,13 @@ public final class Optimizer {
     /** Returns a plan that reads the datasets that are cached now, for an operator that fixes its input when it is built. */
     public PlanNode withCachedData(PlanNode plan) {
         return apply(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
+    }
+
+    /** Does the same for a random split. From then on all jobs read the same shuffles upstream of it, whatever is cached later. */
+    PlanNode forSplit(PlanNode plan) {
+        PlanNode rows = execute(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
+        splitInputs.add(rows);
+        return rows;
     }
 
     /** Prunes the plan below a cache. Later rules leave that plan alone, since all jobs must cache the same partitions. */

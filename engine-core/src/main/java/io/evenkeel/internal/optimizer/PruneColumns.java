@@ -24,6 +24,7 @@ import java.util.WeakHashMap;
 final class PruneColumns extends OptionalRule {
 
     private final PlanContext context;
+    private final SplitInputs splits;
     private final NodeCopies copies;
 
     /** The nodes that a job has run with whole records. */
@@ -38,8 +39,9 @@ final class PruneColumns extends OptionalRule {
     @GuardedBy("this")
     private final Set<PlanNode> executed = Collections.newSetFromMap(new WeakHashMap<>());
 
-    PruneColumns(PlanContext context, NodeCopies copies) {
+    PruneColumns(PlanContext context, NodeCopies copies, SplitInputs splits) {
         super(RuleName.PRUNE_COLUMNS);
+        this.splits = splits;
         this.context = context;
         this.copies = copies;
     }
@@ -67,7 +69,7 @@ final class PruneColumns extends OptionalRule {
         if (required.isEmpty()) {
             return plan;
         }
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), (node, inputs) -> {
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), splits, (node, inputs) -> {
             SerializableFunction<Object, Object> columns = required.get(node);
             if (columns != null) {
                 PlanNode chosen = choose(node, columns);

@@ -56,6 +56,11 @@ public final class SamplePlacement {
         };
     }
 
+    /** Returns the placement for several operators that divide the rows among them. */
+    public static SamplePlacement ofSplit(NodeFactory factory, CallSite site, PlanNode rows) {
+        return new SamplePlacement(factory, site, factory.optimizer().forSplit(rows));
+    }
+
     /** Returns the plan with a sampling operator appended. Repeated calls sample the same rows. */
     public PlanNode draw(DrawingOperator<?, ?> operator) {
         Determinism promise =

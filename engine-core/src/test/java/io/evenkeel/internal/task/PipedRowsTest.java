@@ -48,7 +48,7 @@ class PipedRowsTest {
                                 }
                             });
                         case 40 -> new NameOperator<>("named");
-                        case 50 -> new SampleOperator<>(false, 0, 0.9, i, new RowOffsets());
+                        case 50 -> new SampleOperator<>("sample", 0, 0.9, i, new RowOffsets());
                         case 60 -> new ResampleOperator<>(1.2, i, new RowOffsets());
                         case 70 ->
                             new NumberOperator<Object, Object>(

@@ -6,17 +6,11 @@ import io.evenkeel.internal.record.Records;
 /**
  * The rows whose random number lies in a range: two operators with one seed and ranges that do not overlap share no row.
  *
- * @param isPart whether it is one of several that divide the rows among them
  * @param from the least number, 0 or more
  * @param to the number above the range, 1 or less
  */
-public record SampleOperator<T>(boolean isPart, double from, double to, long seed, RowOffsets places)
+public record SampleOperator<T>(String name, double from, double to, long seed, RowOffsets places)
         implements DrawingOperator<T, T> {
-
-    @Override
-    public String name() {
-        return isPart ? "randomSplit" : "sample";
-    }
 
     @Override
     public boolean isBuiltInPure() {

@@ -154,7 +154,7 @@ class OperatorsTest {
 
         @Override
         Records<Integer> over(Records<Integer> rows, TaskContext task) throws Exception {
-            return new SampleOperator<Integer>(false, 0, 0.6, 11, new RowOffsets()).open(rows, task);
+            return new SampleOperator<Integer>("sample", 0, 0.6, 11, new RowOffsets()).open(rows, task);
         }
 
         @Override

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A shuffle of pruned records and the one of whole records are read in different orders. No row is lost or doubled if a job that needs
@@ -156,6 +157,36 @@ final class ShuffleVersionsTest {
         for (Dataset<Integer> same : List.of(numbered, parts.get(0).union(parts.get(1)))) {
             assertThat(top.semiJoin(same, Sale::id, id -> id).collect().size()).isEqualTo(1_000);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cache input", "cache join", "unpersist join"})
+    void aSplitAgreesWithItsInputWhateverIsCachedLater(String later) {
+        Dataset<Sale> joined = joined();
+        if (later.equals("unpersist join")) {
+            assertThat(joined.cache().count()).isEqualTo(ROWS);
+        }
+        Dataset<Integer> ids = joined.sortBy(sale -> sale.id() % 2).limit(1_000).map(Sale::id);
+        Dataset<Integer> part = ids.randomSplit(new double[] {1, 1}, 1).get(0);
+        if (later.equals("unpersist join")) {
+            joined.unpersist();
+        } else {
+            assertThat((later.equals("cache join") ? joined : ids).cache().count())
+                    .isPositive();
+        }
+
+        assertThat(ids.antiJoin(part, id -> id, id -> id).union(part).count()).isEqualTo(1_000);
+    }
+
+    @Test
+    void thePartsOfASplitShareTheResultsOfAnImpureFunction() {
+        Dataset<Sale> joined = joined();
+        List<Dataset<Pair<Integer, Long>>> parts =
+                joined.map(sale -> Pair.of(sale.id(), System.nanoTime())).randomSplit(new double[] {1, 1}, 1);
+        List<Integer> seen = new ArrayList<>(parts.get(0).map(Pair::key).collect());
+        seen.addAll(besideWholeRecords(parts.get(1).map(Pair::key), joined));
+
+        assertDistinct(seen, Plan.TIES);
     }
 
     @Test
