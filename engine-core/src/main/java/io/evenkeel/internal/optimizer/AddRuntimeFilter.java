@@ -26,13 +26,13 @@ final class AddRuntimeFilter extends OptionalRule {
     private final PlanContext context;
     private final Estimates estimates;
     private final JoinDecisions joins;
-    private final SplitInputs splits;
+    private final FixedNodes fixedNodes;
     private final NodeCopies copies;
     private final NodeCopies filtered;
 
-    AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins, SplitInputs splits) {
+    AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins, FixedNodes fixedNodes) {
         super(RuleName.ADD_RUNTIME_FILTER);
-        this.splits = splits;
+        this.fixedNodes = fixedNodes;
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
@@ -53,7 +53,7 @@ final class AddRuntimeFilter extends OptionalRule {
         }
         return NodeCopies.rewriteUp(
                 nodes,
-                splits,
+                fixedNodes,
                 (node, inputs) -> JoinDecisions.isShuffleJoin(node) && !produced(node)
                         ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs))
                         : copies.withInputs(node, inputs));

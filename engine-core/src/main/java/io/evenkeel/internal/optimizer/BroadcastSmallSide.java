@@ -29,14 +29,14 @@ final class BroadcastSmallSide extends OptionalRule {
     private final Estimates estimates;
     private final JoinDecisions joins;
     private final SelectivityEstimator selectivity;
-    private final SplitInputs splits;
+    private final FixedNodes fixedNodes;
     private final NodeCopies copies;
     private final NodeCopies broadcasts;
     private final ComputedSides computed;
 
-    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins, SplitInputs splits) {
+    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins, FixedNodes fixedNodes) {
         super(RuleName.BROADCAST_SMALL_SIDE);
-        this.splits = splits;
+        this.fixedNodes = fixedNodes;
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
@@ -61,7 +61,7 @@ final class BroadcastSmallSide extends OptionalRule {
                 nodes,
                 request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
-        return NodeCopies.rewriteUp(nodes, splits, (node, inputs) -> {
+        return NodeCopies.rewriteUp(nodes, fixedNodes, (node, inputs) -> {
             if (!JoinDecisions.isShuffleJoin(node) || joins.of(node).isPresent()) {
                 return copies.withInputs(node, inputs);
             }
@@ -82,7 +82,7 @@ final class BroadcastSmallSide extends OptionalRule {
 
     /** Makes the joins of a plan that is not broadcast, as below a cache, read the sides that {@code explain()} fetched. */
     PlanNode withFetchedSides(PlanNode plan) {
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), splits, (node, inputs) -> {
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), fixedNodes, (node, inputs) -> {
             if (JoinDecisions.isShuffleJoin(node)) {
                 computed.shuffled(node);
             }

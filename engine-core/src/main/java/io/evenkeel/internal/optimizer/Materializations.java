@@ -113,7 +113,8 @@ public final class Materializations {
      */
     public Countable forCounting(CallSite site, PlanNode rows) {
         if (isPure(rows, false)) {
-            return new Countable(rows, rows);
+            PlanNode fixed = factory.optimizer().fix(rows);
+            return new Countable(fixed, fixed);
         }
         PlanNode stored = filled(site, rows, Lifetime.OF_DATASET);
         if (!stored.equals(rows) || !(rows instanceof PipeNode map && map.operator() instanceof MapOperator<?, ?>)) {

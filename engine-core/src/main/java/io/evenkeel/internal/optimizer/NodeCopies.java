@@ -51,19 +51,19 @@ final class NodeCopies {
     }
 
     /**
-     * Returns the nodes that a rule may replace: all but sources, shared caches, the {@link SplitInputs} and the nodes
+     * Returns the nodes that a rule may replace: all but sources, shared caches, the {@link FixedNodes} and the nodes
      * upstream of these.
      *
      * @param nodes a plan in {@link PlanOrder}
      */
-    private static Set<PlanNode> replaceable(List<PlanNode> nodes, SplitInputs splits) {
+    private static Set<PlanNode> replaceable(List<PlanNode> nodes, FixedNodes fixedNodes) {
         Set<PlanNode> fixed = new HashSet<>();
         Set<PlanNode> replaceable = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             if (node instanceof SourceNode
                     || (node instanceof CacheNode cache && !cache.isReplaceable())
-                    || splits.contains(node)
+                    || fixedNodes.contains(node)
                     || fixed.contains(node)) {
                 fixed.addAll(node.inputs());
             } else {
@@ -79,8 +79,8 @@ final class NodeCopies {
      * @param rewrite receives a node and its rewritten inputs
      */
     static PlanNode rewriteUp(
-            List<PlanNode> nodes, SplitInputs splits, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
-        Set<PlanNode> replaceable = replaceable(nodes, splits);
+            List<PlanNode> nodes, FixedNodes fixedNodes, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
+        Set<PlanNode> replaceable = replaceable(nodes, fixedNodes);
         Map<PlanNode, PlanNode> rewritten = new HashMap<>();
         for (PlanNode node : nodes) {
             if (replaceable.contains(node)) {

@@ -18,7 +18,7 @@ public final class Optimizer {
     private final OptimizerSettings settings;
     private final CacheRegistry caches = new CacheRegistry();
     private final JoinDecisions joins = new JoinDecisions();
-    private final SplitInputs splitInputs = new SplitInputs();
+    private final FixedNodes fixed = new FixedNodes();
     private final RemoveRedundantExchange removeRedundantExchange;
     private final Rule useCachedData;
     private final Rule pruneColumns;
@@ -30,15 +30,15 @@ public final class Optimizer {
         this.settings = settings;
         this.removeRedundantExchange = new RemoveRedundantExchange(settings);
         this.useCachedData = new UseCachedData(caches, new NodeCopies(context, joins), context, this::pruneCacheInput);
-        this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins), splitInputs);
+        this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins), fixed);
         this.assignSampleOffsets = new AssignSampleOffsets(context);
         Estimates estimates = new Estimates();
-        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, splitInputs);
+        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, fixed);
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,
                 broadcastSmallSide,
-                new AddRuntimeFilter(context, estimates, joins, splitInputs),
+                new AddRuntimeFilter(context, estimates, joins, fixed),
                 assignSampleOffsets);
     }
 
@@ -62,10 +62,10 @@ public final class Optimizer {
         return apply(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
     }
 
-    /** Does the same for a random split. From then on all jobs read the same shuffles upstream of it, whatever is cached later. */
-    PlanNode forSplit(PlanNode plan) {
+    /** Does the same for rows on which several jobs must agree. From then on all read the same shuffles, whatever is cached later. */
+    PlanNode fix(PlanNode plan) {
         PlanNode rows = execute(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
-        splitInputs.add(rows);
+        fixed.add(rows);
         return rows;
     }
 

@@ -24,7 +24,7 @@ import java.util.WeakHashMap;
 final class PruneColumns extends OptionalRule {
 
     private final PlanContext context;
-    private final SplitInputs splits;
+    private final FixedNodes fixedNodes;
     private final NodeCopies copies;
 
     /** The nodes that a job has run with whole records. */
@@ -39,9 +39,9 @@ final class PruneColumns extends OptionalRule {
     @GuardedBy("this")
     private final Set<PlanNode> executed = Collections.newSetFromMap(new WeakHashMap<>());
 
-    PruneColumns(PlanContext context, NodeCopies copies, SplitInputs splits) {
+    PruneColumns(PlanContext context, NodeCopies copies, FixedNodes fixedNodes) {
         super(RuleName.PRUNE_COLUMNS);
-        this.splits = splits;
+        this.fixedNodes = fixedNodes;
         this.context = context;
         this.copies = copies;
     }
@@ -69,7 +69,7 @@ final class PruneColumns extends OptionalRule {
         if (required.isEmpty()) {
             return plan;
         }
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), splits, (node, inputs) -> {
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), fixedNodes, (node, inputs) -> {
             SerializableFunction<Object, Object> columns = required.get(node);
             if (columns != null) {
                 PlanNode chosen = choose(node, columns);

@@ -42,12 +42,19 @@ public final class SamplePlacement {
     private final List<MergeNode> coalesced = new ArrayList<>();
 
     public SamplePlacement(NodeFactory factory, CallSite site, PlanNode rows) {
+        this(factory, site, factory.optimizer().withCachedData(rows), false);
+    }
+
+    private SamplePlacement(NodeFactory factory, CallSite site, PlanNode rows, boolean isSplit) {
         this.factory = factory;
         this.site = site;
-        PlanNode spread = factory.optimizer().withCachedData(rows);
+        PlanNode spread = rows;
         while (lowest(spread) instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Coalesce) {
             coalesced.add(merge);
             spread = without(merge, spread);
+        }
+        if (isSplit && !coalesced.isEmpty()) {
+            spread = factory.optimizer().fix(spread);
         }
         this.input = switch (SampleOrigins.identity(spread, factory::isPersisted)) {
             case KNOWN -> spread;
@@ -58,7 +65,7 @@ public final class SamplePlacement {
 
     /** Returns the placement for several operators that divide the rows among them. */
     public static SamplePlacement ofSplit(NodeFactory factory, CallSite site, PlanNode rows) {
-        return new SamplePlacement(factory, site, factory.optimizer().forSplit(rows));
+        return new SamplePlacement(factory, site, factory.optimizer().fix(rows), true);
     }
 
     /** Returns the plan with a sampling operator appended. Repeated calls sample the same rows. */

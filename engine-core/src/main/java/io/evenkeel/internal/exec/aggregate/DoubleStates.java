@@ -12,7 +12,9 @@ final class DoubleStates {
     double[] values = {};
 
     private int width;
-    private long touched; // keeps the JIT from removing the reads of prefetch
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long touched;
 
     /** Adds slots to the rows, of which there must be none yet. Returns the offset of the first. */
     int reserve(int slots) {

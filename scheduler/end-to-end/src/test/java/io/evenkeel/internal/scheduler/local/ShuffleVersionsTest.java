@@ -179,10 +179,23 @@ final class ShuffleVersionsTest {
     }
 
     @Test
-    void thePartsOfASplitShareTheResultsOfAnImpureFunction() {
+    void rowsThatWereCountedCanBeSplit() {
         Dataset<Sale> joined = joined();
-        List<Dataset<Pair<Integer, Long>>> parts =
-                joined.map(sale -> Pair.of(sale.id(), System.nanoTime())).randomSplit(new double[] {1, 1}, 1);
+        Dataset<Integer> chosen = joined.distinctBy(Sale::shop).map(Sale::id);
+        Dataset<Integer> indexes =
+                chosen.sortBy(id -> id).zipWithIndex().map(row -> row.value().intValue());
+        List<Dataset<Integer>> parts = indexes.randomSplit(new double[] {1, 1}, 1);
+
+        assertDistinct(besideWholeRecords(parts.get(0).union(parts.get(1)), joined), Plan.ROUNDED_SUMS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, Integer.MAX_VALUE})
+    void thePartsOfASplitShareTheResultsOfAnImpureFunction(int partitions) {
+        Dataset<Sale> joined = joined();
+        List<Dataset<Pair<Integer, Long>>> parts = joined.map(sale -> Pair.of(sale.id(), System.nanoTime()))
+                .coalesce(partitions)
+                .randomSplit(new double[] {1, 1}, 1);
         List<Integer> seen = new ArrayList<>(parts.get(0).map(Pair::key).collect());
         seen.addAll(besideWholeRecords(parts.get(1).map(Pair::key), joined));
 

@@ -15,22 +15,22 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * The nodes upstream of a random split that must run as they were written. The parts of a split are read by different jobs, which
- * must agree on its rows and their positions, with each other and with any other reader of these nodes. A rule may decide differently
- * for each job. That would change the order of a shuffle, and with it the choice among ties and the rounding of sums, or call an
- * impure function again. Thread-safe: a synchronized set.
+ * The nodes that must run as they were written, because several jobs must agree on their rows: those of the parts of a random split,
+ * or the one that counts rows and those that number them. A rule may decide differently for each job. That would change the order of
+ * a shuffle, and with it the choice among ties and the rounding of sums, or call an impure function again. Thread-safe: a
+ * synchronized set.
  */
-final class SplitInputs {
+final class FixedNodes {
 
     private final Set<PlanNode> fixed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    /** Adds the nodes of a split's input that could return other rows if they ran in another way. */
+    /** Adds the nodes of a plan that could return other rows if they ran in another way. */
     void add(PlanNode input) {
         List<PlanNode> nodes = PlanOrder.of(input);
         if (input.determinism() == Determinism.INDETERMINATE || !nodes.stream().allMatch(Purity::hasPureFunctions)) {
             fixed.add(input);
         }
-        nodes.stream().filter(SplitInputs::dependsOnOrder).forEach(fixed::add);
+        nodes.stream().filter(FixedNodes::dependsOnOrder).forEach(fixed::add);
     }
 
     boolean contains(PlanNode node) {
