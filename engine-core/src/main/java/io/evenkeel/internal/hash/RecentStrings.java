@@ -48,6 +48,6 @@ final class RecentStrings {
     }
 
     private static int slot(String key) {
-        return key.hashCode() * 0x9E3779B9 >>> Integer.numberOfLeadingZeros(SLOTS - 1);
+        return (key.hashCode() * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(SLOTS - 1);
     }
 }

@@ -24,13 +24,19 @@ final class FixedNodes {
 
     private final Set<PlanNode> fixed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    /** Adds the nodes of a plan that could return other rows if they ran in another way. */
+    /** Adds the nodes of a plan that could return other rows if they ran in another way, and all upstream of them. */
     void add(PlanNode input) {
         List<PlanNode> nodes = PlanOrder.of(input);
         if (input.determinism() == Determinism.INDETERMINATE || !nodes.stream().allMatch(Purity::hasPureFunctions)) {
             fixed.add(input);
         }
-        nodes.stream().filter(FixedNodes::dependsOnOrder).forEach(fixed::add);
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            PlanNode node = nodes.get(i);
+            if (fixed.contains(node) || dependsOnOrder(node)) {
+                fixed.add(node);
+                fixed.addAll(node.inputs());
+            }
+        }
     }
 
     boolean contains(PlanNode node) {

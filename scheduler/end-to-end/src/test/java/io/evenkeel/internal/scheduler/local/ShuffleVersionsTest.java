@@ -179,6 +179,19 @@ final class ShuffleVersionsTest {
     }
 
     @Test
+    void aLaterCacheHoldsTheRowsThatWereCounted() {
+        Dataset<Integer> ids = joined().map(Sale::id);
+        Dataset<Long> indexes = ids.zipWithIndex()
+                .filter(row -> row.value() % 1_000 < 500 && row.key() % 7 > 2)
+                .zipWithIndex()
+                .values();
+        List<Long> first = indexes.collect();
+        assertThat(ids.cache().count()).isEqualTo(ROWS);
+
+        assertThat(indexes.collect().equals(first)).isTrue();
+    }
+
+    @Test
     void rowsThatWereCountedCanBeSplit() {
         Dataset<Sale> joined = joined();
         Dataset<Integer> chosen = joined.distinctBy(Sale::shop).map(Sale::id);
