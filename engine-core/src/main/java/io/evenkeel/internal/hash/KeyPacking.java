@@ -10,7 +10,7 @@ import java.util.Arrays;
  * <p>Source: normalized keys, in Pedreira and others, "Velox: Meta's Unified Execution Engine", VLDB 2022.
  */
 final class KeyPacking {
-    /** Added to each field of a key that needs a whole word anyway, because every change of the layout rehashes all keys. */
+    /** Added to each field of a key that needs a whole word anyway, because moving a field rehashes all keys. */
     private static final int SPARE_BITS = 4;
 
     private final long[] bases;
@@ -51,6 +51,17 @@ final class KeyPacking {
 
     int bits() {
         return allBits;
+    }
+
+    /** Returns whether every key that fits a narrower layout has the same words in this one, as when the last field has grown. */
+    boolean keepsWordsOf(KeyPacking narrower) {
+        for (int column = 0; column < bits.length; column++) {
+            boolean isMoved = wordOf[column] != narrower.wordOf[column] || shifts[column] != narrower.shifts[column];
+            if (bases[column] != narrower.bases[column] || (isMoved && narrower.bits[column] > 0)) {
+                return false;
+            }
+        }
+        return words == narrower.words;
     }
 
     private long mask(int column) {

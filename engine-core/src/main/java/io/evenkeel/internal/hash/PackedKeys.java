@@ -138,7 +138,7 @@ final class PackedKeys {
 
     /** Looks up the first row of the scratch arrays in the slots. */
     private int probeFirst(boolean adds) {
-        boolean isShort = packing.bits() <= Integer.SIZE;
+        boolean isShort = isShort(packing);
         int hash = isShort ? hashShort(packed[0][0]) : 0;
         for (int word = 0; !isShort && word < packed.length; word++) {
             hash = hash(hash, packed[word][0]);
@@ -169,11 +169,14 @@ final class PackedKeys {
                 (long) ARRAY_ENTRIES_PER_KEY * capacity,
                 Math.min(SMALL_ARRAY, (long) SMALL_ARRAY_ENTRIES_PER_KEY * capacity));
         boolean usesArray = wanted.bits() < Integer.SIZE - 1 && 1L << wanted.bits() <= maxArrayLength;
-        if (wanted == packing && usesArray == (array.length > 0)) {
-            for (int word = 0; word < keys.length; word++) {
+        boolean keepsIndex = usesArray == (array.length > 0) && isShort(wanted) == isShort(packing);
+        if (keepsIndex && (wanted == packing || (size > 0 && wanted.keepsWordsOf(packing)))) {
+            for (int word = 0; word < keys.length && keys[word].length != capacity; word++) {
                 keys[word] = Arrays.copyOf(keys[word], capacity);
             }
+            array = usesArray && wanted != packing ? Arrays.copyOf(array, 1 << wanted.bits()) : array;
             slots = usesArray ? slots : HashSlots.withRoom(slots, capacity);
+            packing = wanted;
             return;
         }
         KeyPacking before = packing;
@@ -197,6 +200,11 @@ final class PackedKeys {
             pack(columns, count);
             addPacked(count, ids);
         }
+    }
+
+    /** Returns whether the hash is a permutation of the packed keys. */
+    private static boolean isShort(KeyPacking layout) {
+        return layout.bits() <= Integer.SIZE;
     }
 
     private void addPacked(int count, int[] groups) {
@@ -238,7 +246,7 @@ final class PackedKeys {
     }
 
     private void lookUp(int count, int[] groups, boolean adds) {
-        boolean isShort = packing.bits() <= Integer.SIZE;
+        boolean isShort = isShort(packing);
         if (isShort) {
             hashShort(packed[0], count, hashes);
         } else {

@@ -62,11 +62,12 @@ public final class Vector {
     public boolean hasZero(int rows) {
         preload();
         long[] all = words;
-        long signs = 0;
         for (int row = 0, count = mask == 0 ? 1 : rows; row < count; row++) {
-            signs |= all[row] - 1;
+            if (all[row] == 0) {
+                return true;
+            }
         }
-        return signs < 0;
+        return false;
     }
 
     /** Makes the vector lazy: the loader fills it on the first read. */

@@ -160,10 +160,11 @@ final class ColumnFiller {
     /** Decodes all rows to their place in the vector, and then keeps the wanted ones. */
     private int copy(ComponentWriter into, int rows, int present, int wanted) {
         long[] words = into.numbers(at, rows);
-        if (readsNumbers(present)) {
-            NumberArrays.pick(copiedEntries, numbers, words, at, present);
-        } else {
+        NumberRuns ids = ids();
+        if (ids == null) {
             NumberArrays.copy(pages.plain(present), physical, unboxed, words, at, present);
+        } else if (ids.lookUp(copiedEntries, copiedEntries.length, words, at, present) < present) {
+            throw idsOutOfRange();
         }
         if (present < rows) {
             NumberArrays.spread(words, at, marks, present, rows);
@@ -175,12 +176,14 @@ final class ColumnFiller {
     }
 
     private int convert(ComponentWriter into, int rows, int present, int wanted) {
-        if (readsNumbers(present)) {
-            requireEntries(present);
-            spread(numbers, present, rows, dictionary.starts().length);
-            pick(numbers, wanted < rows ? wanted : 0);
-            int bound = dictionary.starts().length + (present < rows ? 1 : 0);
-            return convertedEntries.write(numbers, wanted, bound, into, at);
+        NumberRuns ids = ids();
+        if (ids != null) {
+            int known = wanted == rows && present == rows
+                    ? convertedEntries.writeKnown(ids::lookUp, rows, dictionary.starts().length, into, at)
+                    : 0;
+            return known == rows
+                    ? rows
+                    : known + convertIds(ids, into, at + known, rows - known, present - known, wanted - known);
         }
         pages.slice(slices, present);
         if (present < rows) {
@@ -196,6 +199,15 @@ final class ColumnFiller {
             pick(slices.lengths(), wanted);
         }
         return plain.write(into, at, wanted);
+    }
+
+    private int convertIds(NumberRuns ids, ComponentWriter into, int from, int rows, int present, int wanted) {
+        ids.read(numbers, present);
+        requireEntries(present);
+        spread(numbers, present, rows, dictionary.starts().length);
+        pick(numbers, wanted < rows ? wanted : 0);
+        int bound = dictionary.starts().length + (present < rows ? 1 : 0);
+        return convertedEntries.write(numbers, wanted, bound, into, from);
     }
 
     private boolean convertEntry(int row, ComponentWriter into, int position) {
@@ -215,17 +227,13 @@ final class ColumnFiller {
         return value != ValueParser.REFUSED;
     }
 
-    /** Reads {@code count} dictionary ids, or returns false if the page is not dictionary-encoded. */
-    private boolean readsNumbers(int count) {
+    /** Returns the dictionary ids of the page, or null if it is not dictionary-encoded. */
+    private @Nullable NumberRuns ids() {
         NumberRuns runs = pages.numbers();
-        if (runs == null) {
-            return false;
-        }
-        if (dictionary != pages.dictionary()) {
+        if (runs != null && dictionary != pages.dictionary()) {
             use(pages.dictionary());
         }
-        runs.read(numbers, count);
-        return true;
+        return runs;
     }
 
     /** Switches to another dictionary. The id after the last entry represents null. */
@@ -246,8 +254,12 @@ final class ColumnFiller {
             signs |= highest - numbers[i];
         }
         if (signs < 0) {
-            throw pages.damaged("has dictionary ids that are out of range");
+            throw idsOutOfRange();
         }
+    }
+
+    private RuntimeException idsOutOfRange() {
+        return pages.damaged("has dictionary ids that are out of range");
     }
 
     /** Moves the entries of the non-null values to the indexes of their rows. */

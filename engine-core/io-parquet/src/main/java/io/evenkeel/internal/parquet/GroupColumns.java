@@ -135,7 +135,7 @@ final class GroupColumns implements Closeable {
             skipDeleted();
             long available = filter == null || next == rows ? rows - next : skipRejected(filter);
             int count = (int) Math.min(Math.min(available, beforeDeleted()), into.room());
-            if (count > 0 && filter != null && hasLazyColumns(filter) && filter.selectsNext()) {
+            if (count > 0 && filter != null && filter.selectsNext() && hasLazyColumns(filter)) {
                 readSelected(filter, count);
             } else if (count > 0) {
                 RowSpan span = new RowSpan(next, null, count, into.size());

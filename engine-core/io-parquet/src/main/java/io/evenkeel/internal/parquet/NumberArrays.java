@@ -47,13 +47,6 @@ final class NumberArrays {
         }
     }
 
-    /** Copies the words of the dictionary entries with the given ids. */
-    static void pick(long[] entries, int[] ids, long[] into, int at, int count) {
-        for (int i = 0; i < count; i++) {
-            into[at + i] = entries[ids[i]];
-        }
-    }
-
     /** Moves the words of the non-null values to their rows, whose marks are 1, and makes those of the others 0. */
     static void spread(long[] words, int at, int[] marks, int present, int rows) {
         int next = present;

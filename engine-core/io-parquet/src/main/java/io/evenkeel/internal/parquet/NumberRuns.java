@@ -70,6 +70,77 @@ final class NumberRuns {
         }
     }
 
+    /**
+     * Decodes ids and stores the entries that they stand for, in one pass. It stops before the first id that is not below {@code
+     * bound}, and returns the number of entries stored.
+     */
+    int lookUp(long[] entries, int bound, long[] into, int at, int count) {
+        int next = at;
+        int end = at + count;
+        while (next < end) {
+            if (left == 0) {
+                begin();
+            }
+            int to = next + (int) Math.min(left, end - next);
+            int reached = next;
+            if (isPacked) {
+                reached = width <= NARROW ? lookUpFours(entries, bound, into, next, to) : next;
+                reached = lookUpEach(entries, bound, into, reached, to);
+            } else if (repeated >= 0 && repeated < bound) {
+                Arrays.fill(into, next, to, entries[repeated]);
+                reached = to;
+            }
+            left -= reached - next;
+            next = reached;
+            if (reached < to) {
+                break;
+            }
+        }
+        return next - at;
+    }
+
+    private int lookUpFours(long[] entries, int bound, long[] into, int from, int to) {
+        byte[] bytes = in.array();
+        int bits = width;
+        int mask = ~(-1 << bits);
+        long next = bit;
+        int at = from;
+        for (; at < to - 3; at += 4) {
+            long word = Words.get(bytes, (int) (next >>> 3)) >>> (next & 7);
+            int first = (int) word & mask;
+            int second = (int) (word >>>= bits) & mask;
+            int third = (int) (word >>>= bits) & mask;
+            int fourth = (int) (word >>> bits) & mask;
+            if (first >= bound || second >= bound || third >= bound || fourth >= bound) {
+                break;
+            }
+            into[at] = entries[first];
+            into[at + 1] = entries[second];
+            into[at + 2] = entries[third];
+            into[at + 3] = entries[fourth];
+            next += 4L * bits;
+        }
+        bit = next;
+        return at;
+    }
+
+    private int lookUpEach(long[] entries, int bound, long[] into, int from, int to) {
+        byte[] bytes = in.array();
+        long mask = ~(-1L << width);
+        long next = bit;
+        int at = from;
+        for (; at < to; at++) {
+            long id = (Words.get(bytes, (int) (next >>> 3)) >>> (next & 7)) & mask;
+            if (id >= bound) {
+                break;
+            }
+            into[at] = entries[(int) id];
+            next += width;
+        }
+        bit = next;
+        return at;
+    }
+
     private void begin() {
         long head = in.readUnsigned() & 0xFFFFFFFFL;
         if ((head & 1) == 1) {

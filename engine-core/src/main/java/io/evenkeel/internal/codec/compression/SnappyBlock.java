@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Decompresses Snappy blocks in pure Java, in 0.7 (numbers) to 1.4 (strings) times the time of the native library. Stateless.
+ * Decompresses Snappy blocks in pure Java, in 0.6 (numbers) to 1.4 (strings) times the time of the native library. Stateless.
  *
  * <p>The libraries are not used here because JDK 25 would print warnings in every program that reads a Snappy file:
  * snappy-java loads native code, and aircompressor 2 calls {@code sun.misc.Unsafe}. Later versions of aircompressor do
@@ -26,7 +26,6 @@ public final class SnappyBlock {
 
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int LONGEST_IN_TAG = 60;
 
     /** Elements up to this length are moved as two words, so arrays need this many bytes after their content. */
@@ -96,17 +95,18 @@ public final class SnappyBlock {
         int from = start;
         int to = 0;
         while (from < end) {
-            int head = (int) INT.get(packed, from++);
-            int tag = head & 0xFF;
+            long head = (long) WORD.get(packed, from++);
+            long rest = head >>> Byte.SIZE;
+            int tag = (int) head & 0xFF;
             int kind = tag & 3;
             int length = 1 + (tag >>> 2);
             if (kind == 0) {
-                if (length <= Long.BYTES) {
-                    moveWord(packed, from, plain, to);
+                if (length < Long.BYTES) {
+                    WORD.set(plain, to, rest);
                 } else {
                     if (length > LONGEST_IN_TAG) {
                         int bytes = length - LONGEST_IN_TAG;
-                        length = 1 + ((int) INT.get(packed, from) & -1 >>> (Integer.SIZE - Byte.SIZE * bytes));
+                        length = 1 + ((int) rest & -1 >>> (Integer.SIZE - Byte.SIZE * bytes));
                         from += bytes;
                         if (length <= 0) {
                             return -1;
@@ -120,20 +120,23 @@ public final class SnappyBlock {
             }
             int back;
             if (kind == 3) {
-                back = (int) INT.get(packed, from);
+                back = (int) rest;
                 from += Integer.BYTES;
             } else {
                 int copy = COPIES[tag];
                 length = copy & 0xFF;
-                back = copy >>> 8 | (head >>> 8 & ~(-1 << (Byte.SIZE * kind)));
+                back = copy >>> 8 | ((int) rest & ~(-1 << (Byte.SIZE * kind)));
                 from += kind;
             }
-            if (back >= length) {
-                move(plain, to - back, plain, to, length);
-            } else if (back > 0) {
+            if (back < length) {
+                if (back <= 0) {
+                    return -1;
+                }
                 repeat(plain, to, back, length);
+            } else if (length <= Long.BYTES) {
+                moveWord(plain, to - back, plain, to);
             } else {
-                return -1;
+                move(plain, to - back, plain, to, length);
             }
             to += length;
         }

@@ -23,6 +23,14 @@ public final class NumberedValues {
         boolean convert(int index, ComponentWriter into, int position);
     }
 
+    /** Numbers that are decoded while they are looked up. */
+    @FunctionalInterface
+    public interface Encoded {
+
+        /** Stores the entries of the next numbers up to the first that is not below {@code bound}, and returns how many. */
+        int lookUp(long[] entries, int bound, long[] into, int at, int count);
+    }
+
     private final Converter converter;
 
     /** The words by vector and number, and the dictionary in which they are valid. */
@@ -45,6 +53,24 @@ public final class NumberedValues {
     /** Forgets all values, because the numbers get a new meaning. */
     public void clear() {
         dictionary = null;
+    }
+
+    /**
+     * Writes the leading rows whose values need no conversion, and returns their number. As writers number values in the order
+     * of their first rows, these are usually all. The caller decodes the others for {@link #write}.
+     *
+     * @param bound all valid numbers are below it
+     */
+    public int writeKnown(Encoded numbers, int count, int bound, ComponentWriter into, int at) {
+        if (into.isFlat() || into.dictionary() != dictionary || firstUnknown == 0 || varying.length() > 1) {
+            return 0;
+        }
+        Vector[] vectors = into.vectors();
+        int rows = numbers.lookUp(words[0], Math.min(firstUnknown, bound), vectors[0].open(at + count), at, count);
+        for (int i = 1; i < vectors.length; i++) {
+            Arrays.fill(vectors[i].open(at + count), at, at + rows, words[i][converted]);
+        }
+        return rows;
     }
 
     /**

@@ -23,6 +23,7 @@ final class NumberedValuesTest {
     private final int[] numbers = new int[Slices.MAX_ROWS];
     private final @Nullable BigDecimal[] entries = new BigDecimal[ENTRIES];
     private int conversions;
+    private int lookedUp;
 
     private static @Nullable BigDecimal entry(SplittableRandom random) {
         return switch (random.nextInt(150)) {
@@ -37,6 +38,15 @@ final class NumberedValuesTest {
         conversions++;
         into.set(position, entries[numbers[row]]);
         return true;
+    }
+
+    private int lookUp(long[] words, int bound, long[] into, int at, int count) {
+        int row = 0;
+        for (; row < count && numbers[row] < bound; row++) {
+            into[at + row] = words[numbers[row]];
+            lookedUp++;
+        }
+        return row;
     }
 
     @Test
@@ -56,8 +66,10 @@ final class NumberedValuesTest {
                         numbers[row] = random.nextInt(bound);
                         expected.add(new Price(entries[numbers[row]]));
                     }
-                    assertThat(values.write(numbers, count, bound, batch.column(0), batch.size()))
-                            .isEqualTo(count);
+                    int known = values.writeKnown(this::lookUp, count, bound, batch.column(0), batch.size());
+                    System.arraycopy(numbers, known, numbers, 0, count - known);
+                    assertThat(values.write(numbers, count - known, bound, batch.column(0), batch.size() + known))
+                            .isEqualTo(count - known);
                     batch.added(count);
                 }
                 ColumnRows rows = batch.rows();
@@ -67,5 +79,6 @@ final class NumberedValuesTest {
                 batch.clear();
             }
         });
+        assertThat(lookedUp).isPositive();
     }
 }
