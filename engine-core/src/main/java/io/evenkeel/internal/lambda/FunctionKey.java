@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What makes two copies of a function the same: its code, and the values that it holds. Functions that hold anything that may
- * change, or that this can't see, have no key. Immutable.
+ * change or that this can't see, or more than {@value #MAX_VALUES} values, have no key. Immutable.
  *
  * @param host the class in which the function is written
  * @param code names the code
@@ -22,9 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record FunctionKey(Class<?> host, Object code, List<Object> held) implements ClassScopedCache.Key {
 
-    /** The key of a function, if it has one. */
+    /** A key is built and compared whenever a pipeline is planned, and caches of generated code retain its values. */
+    public static final int MAX_VALUES = 10_000;
+
+    /** Returns the key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
-        return of(function, Integer.MAX_VALUE);
+        return of(function, MAX_VALUES);
     }
 
     /** Returns the key of a function that holds at most so many values, counting those of the functions that it holds. */
@@ -111,6 +114,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
     }
 
     private static boolean holdAll(Collection<?> values, List<Object> held, Budget budget) {
+        if (values.size() > budget.left) {
+            return false;
+        }
         held.add(values.size());
         return values.stream().allMatch(value -> hold(value, held, budget));
     }

@@ -123,7 +123,7 @@ final class RowWiseReasons {
         }
         return Optional.of(
                 function.getClass().isHidden() || function instanceof Record
-                        ? "captures an object that may be mutable"
+                        ? "captures an object that may be mutable, or over " + FunctionKey.MAX_VALUES + " values"
                         : "is neither a lambda nor a record, so it may be mutable");
     }
 }

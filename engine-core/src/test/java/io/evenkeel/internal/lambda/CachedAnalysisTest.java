@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializableFunction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,15 @@ class CachedAnalysisTest {
                 .isPresent()
                 .isEqualTo(FunctionKey.of(in(List.of(1L, 2L, 3L))))
                 .isNotEqualTo(FunctionKey.of(in(Stream.of(1L, 2L, 3L).toList())));
+    }
+
+    @Test
+    void aVeryLargeConstantIsPureButHasNoKey() {
+        List<Long> numbers = LongStream.range(0, FunctionKey.MAX_VALUES).boxed().toList();
+        assertThat(FunctionKey.of(in(List.copyOf(numbers.subList(1, numbers.size())))))
+                .isPresent();
+        assertThat(FunctionKey.of(in(numbers))).isEmpty();
+        assertThat(LambdaAnalyzer.isPure(in(numbers))).isTrue();
     }
 
     @Test
