@@ -15,6 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts {@code bin/evenkeel} in a distribution, mostly one whose path has spaces. */
@@ -105,6 +108,7 @@ final class DistributionTest {
     }
 
     @Test
+    @EnabledForJreRange(max = JRE.JAVA_24)
     void firstRunsSideBySideMakeOneArchiveThatLaterRunsUse() throws Exception {
         // A JVM takes classes from an archive only where their path needs no escape in a URL.
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"));
@@ -134,17 +138,11 @@ final class DistributionTest {
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
     @Test
     @Tag("slow")
+    @EnabledForJreRange(max = JRE.JAVA_24)
     void nothingIsCompiledWhileTheArchiveIsMade() throws Exception {
-        Path java = Path.of(System.getProperty("java.home"));
-        Path jdk = Files.createDirectories(directory.resolve("jdk"));
         Path commands = directory.resolve("commands");
-        executable(
-                Files.createDirectories(jdk.resolve("bin")).resolve("java"),
-                "echo \"$*\" >> '" + commands + "'\nexec '"
-                        + java.resolve("bin").resolve("java") + "' \"$@\"");
-        Files.copy(java.resolve("release"), jdk.resolve("release"));
-        InstalledDistribution distribution =
-                InstalledDistribution.install(directory.resolve("evenkeel")).with("JAVA_HOME", jdk.toString());
+        InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"))
+                .with("JAVA_HOME", recordingJdk("java.home", commands));
 
         assertThat(distribution.run("example", "probe", "show").exitCode()).isZero();
 
@@ -155,7 +153,32 @@ final class DistributionTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "jdk25.home", matches = ".+")
+    void jdk25StartsFromAnAheadOfTimeCacheUnlessAnOptionMayConflict() throws Exception {
+        Path commands = directory.resolve("commands");
+        InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("my evenkeel"))
+                .with("JAVA_HOME", recordingJdk("jdk25.home", commands));
+        Path archives = distribution.home().resolve("archives");
+
+        Outcome first = distribution.run("example", "--master", "local-cluster[1,1,256]", "probe", "show");
+        assertThat(first.exitCode()).isZero();
+        assertThat(Files.readAllLines(commands)).last().asString().contains("-XX:AOTCache=");
+        assertThat(InstalledDistribution.files(archives, ".aot")).hasSize(1);
+        assertThat(InstalledDistribution.files(archives, "-executors.jsa")).hasSize(1);
+        assertThat(InstalledDistribution.files(archives, "")).hasSize(2);
+
+        Outcome later = distribution.run("example", "--driver-memory", "40g", "probe", "show");
+        assertThat(later.err()).as("the cache does not fit so large a heap").isEmpty();
+        assertThat(later.lines()).contains("[show]");
+
+        Outcome unshared = distribution.run("example", "--driver-java-options", "-Xshare:off", "probe", "show");
+        assertThat(unshared.lines()).contains("[show]");
+        assertThat(Files.readAllLines(commands)).last().asString().doesNotContain("-XX:AOTCache=");
+    }
+
+    @Test
     @Tag("slow")
+    @EnabledForJreRange(max = JRE.JAVA_24)
     void anArchiveThatCantLieBesideTheJarsLiesInTheCache() throws Exception {
         Path cache = directory.resolve("cache");
         InstalledDistribution distribution = withoutArchives().with("XDG_CACHE_HOME", cache.toString());
@@ -244,6 +267,18 @@ final class DistributionTest {
         Files.writeString(distribution.home().resolve("archives"), "in the way");
         Path alsoInTheWay = Files.writeString(directory.resolve("no cache"), "in the way");
         return distribution.with("XDG_CACHE_HOME", alsoInTheWay.toString());
+    }
+
+    /** Returns the home of a JDK that appends each command line to a file, and then runs the JDK that a property names. */
+    private String recordingJdk(String homeProperty, Path commands) throws IOException {
+        Path real = Path.of(System.getProperty(homeProperty));
+        Path jdk = Files.createDirectories(directory.resolve("jdk"));
+        executable(
+                Files.createDirectories(jdk.resolve("bin")).resolve("java"),
+                "echo \"$*\" >> '" + commands + "'\nexec '"
+                        + real.resolve("bin").resolve("java") + "' \"$@\"");
+        Files.copy(real.resolve("release"), jdk.resolve("release"));
+        return jdk.toString();
     }
 
     private static void executable(Path file, String body) throws IOException {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An archive of loaded classes that runs of the engine start from, as {@code bin/evenkeel} makes one for everybody who uses
- * it. Immutable.
+ * The class data archive that runs of the engine start from, or on JDK 25 the ahead-of-time cache, as {@code bin/evenkeel} makes
+ * one for every user. Immutable.
  */
 final class ClassArchive {
 
@@ -22,6 +22,8 @@ final class ClassArchive {
     private static final String INTERPRETED = "-Xint";
 
     private static final String AT_EXIT = "-XX:ArchiveClassesAtExit=";
+
+    private static final boolean IS_CACHE = Runtime.version().feature() >= 25;
 
     private static final List<String> SILENT = List.of("-Xlog:disable", "-Xlog:all=error:stderr");
 
@@ -43,7 +45,8 @@ final class ClassArchive {
                         changed, Files.getLastModifiedTime(Path.of(jar)).toMillis());
             }
         }
-        this.file = directory.resolve("classes-" + Integer.toHexString(Objects.hash(command, changed)) + ".jsa");
+        this.file = directory.resolve(
+                "classes-" + Integer.toHexString(Objects.hash(command, changed)) + (IS_CACHE ? ".aot" : ".jsa"));
     }
 
     /** Makes it, by a run of the smallest workload, unless it is there. Where that fails, runs do without. */
@@ -51,7 +54,11 @@ final class ClassArchive {
         if (Files.exists(file)) {
             return;
         }
-        make(file, directory, INTERPRETED, AT_EXIT);
+        if (IS_CACHE) {
+            make(file, directory, "-XX:AOTCacheOutput=");
+        } else {
+            make(file, directory, INTERPRETED, AT_EXIT);
+        }
         if (command.stream().anyMatch(word -> word.endsWith(PerfCommand.OWN_PROCESSES))) {
             make(ofExecutors(file), directory, "-Devenkeel.executor.extraJavaOptions=" + INTERPRETED + " " + AT_EXIT);
         }
@@ -59,7 +66,7 @@ final class ClassArchive {
 
     /** The place where the driver looks for one of its executors. */
     private static Path ofExecutors(Path file) {
-        return file.resolveSibling(file.getFileName().toString().replace(".jsa", "-executors.jsa"));
+        return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.\\w+$", "-executors.jsa"));
     }
 
     /** @param options the last of which ends with the name of what is made; where that is not made, there is none */
@@ -83,7 +90,7 @@ final class ClassArchive {
 
     /** The command with the archive, if there is one. */
     List<String> command() {
-        return Files.exists(file) ? with("-XX:SharedArchiveFile=" + file) : command;
+        return Files.exists(file) ? with((IS_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + file) : command;
     }
 
     private List<String> with(String option) {

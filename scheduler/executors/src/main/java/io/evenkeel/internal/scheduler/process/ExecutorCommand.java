@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -41,11 +43,14 @@ final class ExecutorCommand {
             "-Djdk.",
             "-Dio.netty.");
 
-    /** The exceptions among them: the heap size, and files that the driver writes. */
-    private static final Pattern OWN =
-            Pattern.compile("-XX:.*(?:Heap|OnError|OnOutOfMemory|AtExit|FlightRecording|ErrorFile|LogFile|PidFile).*");
+    /** The exceptions among them: the heap size, the ahead-of-time cache, and files that the driver writes. */
+    private static final Pattern OWN = Pattern.compile(
+            "-XX:.*(?:Heap|AOT|OnError|OnOutOfMemory|AtExit|FlightRecording|ErrorFile|LogFile|PidFile).*");
 
     private static final String ARCHIVE = "-XX:SharedArchiveFile=";
+
+    /** The driver's class data archive or ahead-of-time cache, and its path without the suffix. */
+    private static final Pattern OF_DRIVER = Pattern.compile("-XX:(?:SharedArchiveFile|AOTCache)=(.*)\\.(?:jsa|aot)");
 
     private final ExecutorProcesses size;
     private final Configuration configuration;
@@ -64,8 +69,7 @@ final class ExecutorCommand {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> SHARED.stream().anyMatch(option::startsWith))
-                .filter(option -> !OWN.matcher(option).matches())
-                .map(ExecutorCommand::ofExecutors)
+                .flatMap(option -> ofExecutors(option).stream())
                 .forEach(command::add);
         command.add("-Xmx" + size.heap().bytes());
         String options =
@@ -81,13 +85,13 @@ final class ExecutorCommand {
         return builder.start();
     }
 
-    /** Returns the class data archive that {@code bin/evenkeel} has created for executors, in place of the driver's. */
-    private static String ofExecutors(String option) {
-        if (option.startsWith(ARCHIVE)) {
-            String own = option.replaceFirst("\\.jsa$", "-executors.jsa");
-            return Files.exists(Path.of(own.substring(ARCHIVE.length()))) ? own : option;
+    /** Returns an executor's form of a driver's option. It uses the archive that {@code bin/evenkeel} has created for executors. */
+    private static Optional<String> ofExecutors(String option) {
+        Matcher archive = OF_DRIVER.matcher(option);
+        if (archive.matches() && Files.exists(Path.of(archive.group(1) + "-executors.jsa"))) {
+            return Optional.of(ARCHIVE + archive.group(1) + "-executors.jsa");
         }
-        return option;
+        return OWN.matcher(option).matches() ? Optional.empty() : Optional.of(option);
     }
 
     /** Sends a new process its startup parameters; the pipe stays open as long as the driver lives. */
