@@ -51,9 +51,8 @@ final class AddRuntimeFilter extends OptionalRule {
         if (nodes.stream().noneMatch(JoinDecisions::isShuffleJoin)) {
             return plan;
         }
-        return NodeCopies.rewriteUp(
+        return fixedNodes.rewriteOthers(
                 nodes,
-                fixedNodes,
                 (node, inputs) -> JoinDecisions.isShuffleJoin(node) && !produced(node)
                         ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs))
                         : copies.withInputs(node, inputs));

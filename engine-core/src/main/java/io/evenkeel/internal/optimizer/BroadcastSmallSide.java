@@ -61,7 +61,7 @@ final class BroadcastSmallSide extends OptionalRule {
                 nodes,
                 request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
-        return NodeCopies.rewriteUp(nodes, fixedNodes, (node, inputs) -> {
+        return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             if (!JoinDecisions.isShuffleJoin(node) || joins.of(node).isPresent()) {
                 return copies.withInputs(node, inputs);
             }
@@ -82,7 +82,7 @@ final class BroadcastSmallSide extends OptionalRule {
 
     /** Makes the joins of a plan that is not broadcast, as below a cache, read the sides that {@code explain()} fetched. */
     PlanNode withFetchedSides(PlanNode plan) {
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), fixedNodes, (node, inputs) -> {
+        return fixedNodes.rewriteOthers(PlanOrder.of(plan), (node, inputs) -> {
             if (JoinDecisions.isShuffleJoin(node)) {
                 computed.shuffled(node);
             }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.exec.operator.NumberOperator;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.MergeNode;
 import io.evenkeel.internal.plan.PipeNode;
@@ -9,10 +10,15 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.SourceNode;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 
 /**
  * The nodes that must run as they were written, because several jobs must agree on their rows: those of the parts of a random split,
@@ -39,8 +45,47 @@ final class FixedNodes {
         }
     }
 
-    boolean contains(PlanNode node) {
-        return fixed.contains(node);
+    /**
+     * Rewrites the replaceable nodes of a plan, inputs first, and returns the new root.
+     *
+     * @param rewrite receives a node and its rewritten inputs
+     */
+    PlanNode rewriteOthers(List<PlanNode> nodes, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
+        Set<PlanNode> replaceable = replaceable(nodes);
+        Map<PlanNode, PlanNode> rewritten = new HashMap<>();
+        for (PlanNode node : nodes) {
+            if (replaceable.contains(node)) {
+                List<PlanNode> inputs = node.inputs().stream()
+                        .map(input -> rewritten.getOrDefault(input, input))
+                        .toList();
+                rewritten.put(node, rewrite.apply(node, inputs));
+            }
+        }
+        PlanNode root = nodes.get(nodes.size() - 1);
+        return rewritten.getOrDefault(root, root);
+    }
+
+    /**
+     * Returns the nodes that a rule may replace: all but sources, shared caches, the fixed nodes and the nodes
+     * upstream of these.
+     *
+     * @param nodes a plan in {@link PlanOrder}
+     */
+    private Set<PlanNode> replaceable(List<PlanNode> nodes) {
+        Set<PlanNode> upstream = new HashSet<>();
+        Set<PlanNode> replaceable = new HashSet<>();
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            PlanNode node = nodes.get(i);
+            if (node instanceof SourceNode
+                    || (node instanceof CacheNode cache && !cache.isReplaceable())
+                    || fixed.contains(node)
+                    || upstream.contains(node)) {
+                upstream.addAll(node.inputs());
+            } else {
+                replaceable.add(node);
+            }
+        }
+        return replaceable;
     }
 
     private static boolean dependsOnOrder(PlanNode node) {

@@ -14,18 +14,13 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,50 +43,6 @@ final class NodeCopies {
     NodeCopies(PlanContext context, JoinDecisions joins) {
         this.context = context;
         this.joins = joins;
-    }
-
-    /**
-     * Returns the nodes that a rule may replace: all but sources, shared caches, the {@link FixedNodes} and the nodes
-     * upstream of these.
-     *
-     * @param nodes a plan in {@link PlanOrder}
-     */
-    private static Set<PlanNode> replaceable(List<PlanNode> nodes, FixedNodes fixedNodes) {
-        Set<PlanNode> fixed = new HashSet<>();
-        Set<PlanNode> replaceable = new HashSet<>();
-        for (int i = nodes.size() - 1; i >= 0; i--) {
-            PlanNode node = nodes.get(i);
-            if (node instanceof SourceNode
-                    || (node instanceof CacheNode cache && !cache.isReplaceable())
-                    || fixedNodes.contains(node)
-                    || fixed.contains(node)) {
-                fixed.addAll(node.inputs());
-            } else {
-                replaceable.add(node);
-            }
-        }
-        return replaceable;
-    }
-
-    /**
-     * Rewrites the replaceable nodes of a plan, inputs first, and returns the new root.
-     *
-     * @param rewrite receives a node and its rewritten inputs
-     */
-    static PlanNode rewriteUp(
-            List<PlanNode> nodes, FixedNodes fixedNodes, BiFunction<PlanNode, List<PlanNode>, PlanNode> rewrite) {
-        Set<PlanNode> replaceable = replaceable(nodes, fixedNodes);
-        Map<PlanNode, PlanNode> rewritten = new HashMap<>();
-        for (PlanNode node : nodes) {
-            if (replaceable.contains(node)) {
-                List<PlanNode> inputs = node.inputs().stream()
-                        .map(input -> rewritten.getOrDefault(input, input))
-                        .toList();
-                rewritten.put(node, rewrite.apply(node, inputs));
-            }
-        }
-        PlanNode root = nodes.get(nodes.size() - 1);
-        return rewritten.getOrDefault(root, root);
     }
 
     /** Returns the node itself if it has these inputs, or else its copy on them. */

@@ -69,7 +69,7 @@ final class PruneColumns extends OptionalRule {
         if (required.isEmpty()) {
             return plan;
         }
-        return NodeCopies.rewriteUp(PlanOrder.of(plan), fixedNodes, (node, inputs) -> {
+        return fixedNodes.rewriteOthers(PlanOrder.of(plan), (node, inputs) -> {
             SerializableFunction<Object, Object> columns = required.get(node);
             if (columns != null) {
                 PlanNode chosen = choose(node, columns);
