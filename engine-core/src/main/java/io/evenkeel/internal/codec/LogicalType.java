@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LogicalType {
 
+    /** The most digits of a decimal that is stored in words. */
+    public static final int MAX_DECIMAL_DIGITS = 18;
+
     private static final ClassValue<Optional<LogicalType>> TYPES = new ClassValue<>() {
         @Override
         protected Optional<LogicalType> computeValue(Class<?> type) {

@@ -159,8 +159,6 @@ final class LogicalTypes {
     /** The unscaled value and the scale, so 1.0 and 1.00 differ as they do for {@link BigDecimal#equals}. */
     private static final class OfDecimal extends LogicalType {
 
-        private static final int MAX_DIGITS = 18;
-
         OfDecimal() {
             super(BigDecimal.class, long.class, int.class);
         }
@@ -172,7 +170,7 @@ final class LogicalTypes {
 
         @Override
         public boolean fits(Object value) {
-            return value.getClass() == BigDecimal.class && ((BigDecimal) value).precision() <= MAX_DIGITS;
+            return value.getClass() == BigDecimal.class && ((BigDecimal) value).precision() <= MAX_DECIMAL_DIGITS;
         }
 
         @Override

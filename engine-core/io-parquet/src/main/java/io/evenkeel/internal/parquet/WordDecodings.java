@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.vector.Words;
 import java.math.BigDecimal;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class WordDecodings {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long SECONDS_PER_DAY = 86_400;
-    private static final int MAX_DIGITS = 18;
     private static final long DECIMAL_BOUND = 1_000_000_000_000_000_000L;
 
     private WordDecodings() {}
@@ -107,7 +107,7 @@ final class WordDecodings {
     /** Returns the conversion of a decimal column to a scale of at most its own, or null if there is none. */
     static @Nullable WordParser decimal(PrimitiveType column, int scale) {
         int dropped = ((DecimalLogicalTypeAnnotation) column.getLogicalTypeAnnotation()).getScale() - scale;
-        if (dropped < 0 || dropped > MAX_DIGITS) {
+        if (dropped < 0 || dropped > LogicalType.MAX_DECIMAL_DIGITS) {
             return null;
         }
         PrimitiveTypeName physical = column.getPrimitiveTypeName();

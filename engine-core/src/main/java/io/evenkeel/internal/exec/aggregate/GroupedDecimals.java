@@ -20,7 +20,6 @@ final class GroupedDecimals extends GroupedWords {
     static final int WIDTH = 3;
 
     static final LogicalType DECIMAL = LogicalType.of(BigDecimal.class).orElseThrow();
-    private static final int MAX_DIGITS = 18;
 
     /** The estimated size of an entry of {@link #large}. */
     private static final int LARGE_BYTES = 192;
@@ -67,7 +66,7 @@ final class GroupedDecimals extends GroupedWords {
     private void addSlowly(int group, BigDecimal term) {
         int at = group * WIDTH;
         BigDecimal sum = BigDecimal.valueOf(words[at + 1], (int) words[at + 2]).add(term);
-        boolean fits = sum.precision() <= MAX_DIGITS;
+        boolean fits = sum.precision() <= LogicalType.MAX_DECIMAL_DIGITS;
         words[at + 1] = fits ? DECIMAL.first(sum) : 0;
         words[at + 2] = sum.scale();
         if (!fits) {

@@ -5,6 +5,7 @@ import static io.evenkeel.internal.lambda.Decision.BELOW;
 import static io.evenkeel.internal.lambda.Decision.EQUAL;
 import static io.evenkeel.internal.lambda.Decision.UNORDERED;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.VectorizedFilter.Kernel;
 import io.evenkeel.internal.lambda.Decision.Compared;
@@ -30,9 +31,6 @@ final class ComparisonKernels {
 
     /** The types whose order is that of their first word, and then of their second. */
     private static final Set<Class<?>> TIMES = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
-
-    /** The unscaled value of a decimal in words has at most this many digits. */
-    private static final int MAX_DIGITS = 18;
 
     private ComparisonKernels() {}
 
@@ -163,7 +161,8 @@ final class ComparisonKernels {
         /** Returns the unscaled values of one scale; empty if the constant is too far from their range. */
         static Optional<Interval> ofDecimals(BigDecimal constant, long scale, int sides) {
             long shift = scale - constant.scale();
-            if (constant.precision() + shift > MAX_DIGITS || shift < -2 * MAX_DIGITS) {
+            if (constant.precision() + shift > LogicalType.MAX_DECIMAL_DIGITS
+                    || shift < -2 * LogicalType.MAX_DECIMAL_DIGITS) {
                 return Optional.empty();
             }
             BigDecimal unscaled = new BigDecimal(constant.unscaledValue(), (int) -shift);
