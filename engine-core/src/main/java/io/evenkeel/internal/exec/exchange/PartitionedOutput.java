@@ -40,8 +40,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
     private @Nullable BitSet componentsRead;
 
     /** @param key null in a keyless exchange */
-    @SuppressWarnings("ArrayRecordComponent") // a reused buffer
-    private record Projection(RowFilter filter, @Nullable RowProjection key, RowProjection value, int[] positions) {
+    private record Projection(RowFilter filter, @Nullable RowProjection key, RowProjection value) {
 
         @Nullable
         Object key(ColumnRows rows, int position) throws Exception {
@@ -101,13 +100,11 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
         if (columnar == null) {
             return acceptEach(rows);
         }
-        for (int start = 0; start < rows.size(); start += Batch.MAX_ROWS) {
-            int length = Math.min(Batch.MAX_ROWS, rows.size() - start);
-            int count = columnar.filter().find(rows, start, length, columnar.positions());
-            if (count > 0 && !writeBatch(rows, columnar, count)) {
-                writeEach(rows, columnar, count);
+        columnar.filter().forEach(rows, (positions, count) -> {
+            if (!writeBatch(rows, columnar, positions, count)) {
+                writeEach(rows, columnar, positions, count);
             }
-        }
+        });
         return rows.size();
     }
 
@@ -122,8 +119,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             return null;
         }
         return RowProjection.of(rows, valueFunction)
-                .flatMap(value -> RowFilter.of(rows, Batch.MAX_ROWS)
-                        .map(filter -> new Projection(filter, key, value, new int[Batch.MAX_ROWS])))
+                .flatMap(value -> RowFilter.of(rows).map(filter -> new Projection(filter, key, value)))
                 .orElse(null);
     }
 
@@ -137,7 +133,6 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             return rows.push(this);
         }
         for (int row = 0; row < rows.size(); row++) {
-
             try {
                 accept(rows.row(row));
             } catch (Exception e) {
@@ -149,8 +144,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
 
     /** Returns false, having written nothing, if the writer's current row type does not accept all rows. */
     @SuppressWarnings("ReferenceEquality") // the writer keeps its row type object until it widens
-    private boolean writeBatch(ColumnRows rows, Projection columnar, int count) throws Exception {
-        int[] positions = columnar.positions();
+    private boolean writeBatch(ColumnRows rows, Projection columnar, int[] positions, int count) throws Exception {
         if (writer.rowType() == null) {
             try {
                 writer.widen(columnar.key(rows, positions[0]), columnar.value().make(rows, positions[0]));
@@ -176,9 +170,9 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
         return true;
     }
 
-    private void writeEach(ColumnRows rows, Projection columnar, int count) throws Exception {
+    private void writeEach(ColumnRows rows, Projection columnar, int[] positions, int count) throws Exception {
         for (int row = 0; row < count; row++) {
-            int position = columnar.positions()[row];
+            int position = positions[row];
             try {
                 Object key = columnar.key(rows, position);
                 Object value = columnar.value().make(rows, position);

@@ -119,7 +119,7 @@ final class ColumnProbe implements ColumnSink {
                 || pair.shape().type() != Pair.class) {
             return Optional.empty();
         }
-        return RowFilter.of(rows, Batch.MAX_ROWS)
+        return RowFilter.of(rows)
                 .flatMap(filters -> RowProjection.of(rows, new KeyOfPair())
                         .map(key -> new Plan(filters, key, new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
     }

@@ -9,25 +9,23 @@ import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts rows. Those that lie in columns, with nothing to be done with them, need not be made. Confined to the task's thread. */
+/** Counts rows. Those in a batch are counted without creating their objects. Confined to the task's thread. */
 public final class RowCount implements ColumnSink {
-
-    private static final int MOST_ROWS = 1 << 10;
 
     private long rows;
 
-    /** The rows with conditions that came last, and what finds those that meet them. */
+    /** The last batch with pending steps, and the filter for batches like it. */
     private @Nullable ColumnRows last;
 
     private @Nullable RowFilter conditions;
 
-    /** How many came so far. */
+    /** Returns the number of rows so far. */
     public long rows() {
         return rows;
     }
 
-    /** The same sink for rows of a type. */
-    @SuppressWarnings("unchecked") // it looks at none
+    /** Returns the same sink for rows of a type. */
+    @SuppressWarnings("unchecked") // it reads no row
     public <T> Sink<T> typed() {
         return (Sink<T>) (Sink<?>) this;
     }
@@ -51,26 +49,22 @@ public final class RowCount implements ColumnSink {
     @Override
     public int acceptAll(ColumnRows columns) throws Exception {
         if (!columns.steps().isEmpty()) {
-            return countLeft(columns);
+            return countPassing(columns);
         }
         rows += columns.size();
         return columns.size();
     }
 
-    private int countLeft(ColumnRows columns) throws Exception {
+    private int countPassing(ColumnRows columns) throws Exception {
         if (!columns.isLike(last)) {
             last = columns;
-            conditions =
-                    columns.isMapped() ? null : RowFilter.of(columns, MOST_ROWS).orElse(null);
+            conditions = columns.isMapped() ? null : RowFilter.of(columns).orElse(null);
         }
         RowFilter known = conditions;
         if (known == null) {
             return columns.push(this);
         }
-        int[] places = new int[MOST_ROWS];
-        for (int at = 0; at < columns.size(); at += MOST_ROWS) {
-            rows += known.find(columns, at, Math.min(MOST_ROWS, columns.size() - at), places);
-        }
+        rows += known.forEach(columns, (positions, count) -> {});
         return columns.size();
     }
 }

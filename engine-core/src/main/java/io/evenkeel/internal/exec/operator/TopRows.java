@@ -5,7 +5,6 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.record.DetachedRows;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +24,6 @@ final class TopRows implements ColumnSink {
     private final Comparator<Object> order;
     private final Comparator<Entry> ranking;
     private final PriorityQueue<Entry> best;
-    private final int[] selected = new int[Batch.MAX_ROWS];
     private long entered;
 
     private @Nullable ColumnRows planned;
@@ -57,12 +55,11 @@ final class TopRows implements ColumnSink {
         if (columns == null) {
             return rows.push(this);
         }
-        for (int done = 0; done < rows.size(); done += Batch.MAX_ROWS) {
-            int found = columns.filter().find(rows, done, Math.min(Batch.MAX_ROWS, rows.size() - done), selected);
+        columns.filter().forEach(rows, (positions, found) -> {
             for (int i = 0; i < found; i++) {
-                offer(rows, columns, selected[i]);
+                offer(rows, columns, positions[i]);
             }
-        }
+        });
         return rows.size();
     }
 

@@ -50,7 +50,6 @@ public final class CachedBatches {
     private @Nullable ColumnRows planned;
 
     private @Nullable RowFilter filter;
-    private int[] positions = {};
     private final Vector picked = new Vector();
 
     /** @param sizes measures the values that are kept as objects */
@@ -100,7 +99,7 @@ public final class CachedBatches {
     public int addAll(ColumnRows rows) throws FailedRowException {
         if (!rows.isLike(planned)) {
             planned = rows;
-            filter = rows.isMapped() ? null : RowFilter.of(rows, Batch.MAX_ROWS).orElse(null);
+            filter = rows.isMapped() ? null : RowFilter.of(rows).orElse(null);
         }
         RowFilter conditions = filter;
         if (conditions == null || (loops != rows.records() && rows.size() < ColumnRows.FEWEST_ROWS)) {
@@ -111,18 +110,10 @@ public final class CachedBatches {
             begin(rows.records());
             isInferred = false;
         }
-        positions = positions.length == 0 ? new int[Batch.MAX_ROWS] : positions;
-        int added = 0;
-        for (int start = 0; start < rows.size(); start += Batch.MAX_ROWS) {
-            int count = conditions.find(rows, start, Math.min(Batch.MAX_ROWS, rows.size() - start), positions);
-            copy(rows.columns(), count);
-            added += count;
-        }
-        return added;
+        return conditions.forEach(rows, (positions, count) -> copy(rows.columns(), positions, count));
     }
 
-    /** Adds the rows at the first {@link #positions}. */
-    private void copy(Vector[] columns, int rows) {
+    private void copy(Vector[] columns, int[] positions, int rows) {
         for (int done = 0; done < rows; ) {
             int count = Math.min(rows - done, Batch.MAX_ROWS - size);
             for (int column = 0; column < writers.length; column++) {

@@ -46,8 +46,8 @@ final class ComputedStep {
                 .computed(function, rows.columns().length)
                 .filter(computed -> computed.areNumbers()
                         || (allowsStrings && computed.rows().form() instanceof RowForm.Struct))
-                .flatMap(computed -> RowFilter.of(rows, Batch.MAX_ROWS)
-                        .map(conditions -> new ComputedStep(rows, computed, conditions)));
+                .flatMap(
+                        computed -> RowFilter.of(rows).map(conditions -> new ComputedStep(rows, computed, conditions)));
     }
 
     /** Returns the mapped rows at the same positions; null if a function failed, as it will again row by row. */

@@ -1,14 +1,11 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
 
 /**
  * Evaluates a batch of key-value pairs without creating the pairs. Confined to the task's thread.
- *
- * @param filter selects among at most {@link Batch#MAX_ROWS} rows at a time
  */
 public record PairProjection(RowFilter filter, RowProjection key, RowProjection value) {
 
@@ -22,7 +19,6 @@ public record PairProjection(RowFilter filter, RowProjection key, RowProjection 
     public static Optional<PairProjection> of(ColumnRows pairs) {
         return RowProjection.of(pairs, KEY)
                 .flatMap(key -> RowProjection.of(pairs, VALUE)
-                        .flatMap(value -> RowFilter.of(pairs, Batch.MAX_ROWS)
-                                .map(filter -> new PairProjection(filter, key, value))));
+                        .flatMap(value -> RowFilter.of(pairs).map(filter -> new PairProjection(filter, key, value))));
     }
 }

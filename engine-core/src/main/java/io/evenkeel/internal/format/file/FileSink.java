@@ -8,7 +8,6 @@ import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,6 @@ abstract class FileSink<T> implements ColumnSink {
     private @Nullable ColumnRows last;
 
     private @Nullable RowFilter filter;
-    private int[] positions = {};
 
     FileSink(TaskContext context) {
         this.context = context;
@@ -54,21 +52,14 @@ abstract class FileSink<T> implements ColumnSink {
     public final int acceptAll(ColumnRows rows) throws Exception {
         if (!rows.isLike(last)) {
             last = rows;
-            filter = arePlainRecords(rows) ? RowFilter.of(rows, Batch.MAX_ROWS).orElse(null) : null;
-            positions = new int[Batch.MAX_ROWS];
+            filter = arePlainRecords(rows) ? RowFilter.of(rows).orElse(null) : null;
         }
         RowFilter columnar = filter;
         if (columnar == null) {
             return rows.push(this);
         }
-        for (int start = 0; start < rows.size(); start += Batch.MAX_ROWS) {
-            int count = columnar.find(rows, start, Math.min(Batch.MAX_ROWS, rows.size() - start), positions);
-            if (count > 0) {
-                writeAll(new SelectedRows(rows, positions, 0, count));
-            }
-            rowCount += count;
-            context.checkCancelled();
-        }
+        rowCount += columnar.forEach(rows, (positions, count) -> writeAll(new SelectedRows(rows, positions, 0, count)));
+        context.checkCancelled();
         return rows.size();
     }
 

@@ -10,7 +10,6 @@ import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -166,7 +165,7 @@ public final class ScanFilter {
         public int acceptAll(ColumnRows rows) throws FailedRowException {
             if (!rows.isLike(planned)) {
                 planned = rows;
-                filter = RowFilter.of(rows, Batch.MAX_ROWS).orElse(null);
+                filter = RowFilter.of(rows).orElse(null);
             }
             size = filter == null ? -1 : filter.find(rows, 0, rows.size(), positions);
             return rows.size();
