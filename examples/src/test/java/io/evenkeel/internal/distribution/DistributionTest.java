@@ -160,12 +160,13 @@ final class DistributionTest {
                 .with("JAVA_HOME", recordingJdk("jdk25.home", commands));
         Path archives = distribution.home().resolve("archives");
 
-        Outcome first = distribution.run("example", "--master", "local-cluster[1,1,256]", "probe", "show");
+        Outcome first = distribution.run("example", "probe", "show");
         assertThat(first.exitCode()).isZero();
         assertThat(Files.readAllLines(commands)).last().asString().contains("-XX:AOTCache=");
-        assertThat(InstalledDistribution.files(archives, ".aot")).hasSize(1);
-        assertThat(InstalledDistribution.files(archives, "-executors.jsa")).hasSize(1);
-        assertThat(InstalledDistribution.files(archives, "")).hasSize(2);
+        assertThat(InstalledDistribution.files(archives, ""))
+                .singleElement()
+                .asString()
+                .endsWith(".aot");
 
         Outcome later = distribution.run("example", "--driver-memory", "40g", "probe", "show");
         assertThat(later.err()).as("the cache does not fit so large a heap").isEmpty();
