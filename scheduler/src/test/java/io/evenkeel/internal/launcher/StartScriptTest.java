@@ -264,6 +264,17 @@ final class StartScriptTest {
     }
 
     @Test
+    void aCollectorInAVariableOfTheJvmReplacesTheDefaultOne() throws Exception {
+        for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            Map<String, String> variables =
+                    Map.of("EVENKEEL_CONF_DIR", directory.toString(), name, "-Da=* -XX:+UseG1GC");
+            assertThat(read(start(List.of("submit", "a"), variables)))
+                    .contains(MAIN_CLASS)
+                    .doesNotContain("-XX:+UseParallelGC", "-Xmn128m");
+        }
+    }
+
+    @Test
     void theYoungGenerationOfALargeHeapIsBounded() throws Exception {
         String bound = "-XX:MaxNewSize=128m";
         assertThat(script(List.of("submit", "a")).jvmOptions()).contains(bound);

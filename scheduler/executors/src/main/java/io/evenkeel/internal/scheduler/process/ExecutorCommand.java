@@ -47,6 +47,12 @@ final class ExecutorCommand {
     private static final Pattern OWN = Pattern.compile(
             "-XX:.*(?:Heap|AOT|OnError|OnOutOfMemory|AtExit|FlightRecording|ErrorFile|LogFile|PidFile).*");
 
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
+
+    /** The driver's collector and its tuning, which give way to that of the executors. A JVM refuses to start with two. */
+    private static final Pattern OF_COLLECTOR =
+            Pattern.compile(COLLECTOR + "|-XX:\\w*(?:NewSize|SurvivorRatio|TenuringThreshold)=.*");
+
     private static final String ARCHIVE = "-XX:SharedArchiveFile=";
 
     /** The driver's class data archive or ahead-of-time cache, and its path without the suffix. */
@@ -67,13 +73,16 @@ final class ExecutorCommand {
     Process start() throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        String options =
+                configuration.get(LauncherSettings.EXECUTOR_JAVA_OPTIONS).strip();
+        boolean hasOwnCollector = COLLECTOR.matcher(options).find();
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> SHARED.stream().anyMatch(option::startsWith))
+                .filter(option ->
+                        !(hasOwnCollector && OF_COLLECTOR.matcher(option).matches()))
                 .flatMap(option -> ofExecutors(option).stream())
                 .forEach(command::add);
         command.add("-Xmx" + size.heap().bytes());
-        String options =
-                configuration.get(LauncherSettings.EXECUTOR_JAVA_OPTIONS).strip();
         if (!options.isEmpty()) {
             command.addAll(List.of(options.split("\\s+")));
         }

@@ -14,6 +14,7 @@ import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
@@ -57,6 +58,23 @@ class ProcessRunnerTest {
         Set<Long> pids = new TreeSet<>(
                 session.range(0, 100).repartition(8).map(row -> pid()).collect());
         assertThat(pids).hasSizeBetween(1, 2).doesNotContain(pid());
+    }
+
+    private static List<String> collectors() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.matches("-XX:\\+Use\\w+GC"))
+                .toList();
+    }
+
+    @Test
+    void executorsMayHaveAnotherCollectorThanTheDriver() {
+        assertThat(collectors()).containsExactly("-XX:+UseParallelGC");
+        try (EngineSession other = EngineSession.builder()
+                .master("local-cluster[1,1,256]")
+                .config("evenkeel.executor.extraJavaOptions", "-Da=b -XX:+UseSerialGC")
+                .build()) {
+            assertThat(other.range(0, 1).flatMap(row -> collectors()).collect()).containsExactly("-XX:+UseSerialGC");
+        }
     }
 
     private record StoredHash(List<Object> parts, int hash) {
