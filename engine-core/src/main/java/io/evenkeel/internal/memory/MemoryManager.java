@@ -58,6 +58,9 @@ public final class MemoryManager {
     /** Set once, before tasks run. */
     private volatile Function<TaskAttemptId, MemoryLender> lenders = task -> MemoryLender.NONE;
 
+    /** Set once, before tasks run. */
+    private volatile int forcedSpillInterval;
+
     /** Memory on the heap for execution only. */
     public MemoryManager(long executionBytes) {
         this(PoolLayout.ofExecution(executionBytes), PoolLayout.EMPTY);
@@ -82,6 +85,15 @@ public final class MemoryManager {
     /** Sets where each task borrows heap memory when the pool grants no more. */
     public void borrowFrom(Function<TaskAttemptId, MemoryLender> lenderOfTask) {
         lenders = lenderOfTask;
+    }
+
+    /** For tests: see {@link MemorySettings#FORCED_SPILL_INTERVAL}. */
+    public void forceSpills(int interval) {
+        forcedSpillInterval = interval;
+    }
+
+    int forcedSpillInterval() {
+        return forcedSpillInterval;
     }
 
     /** Returns the allocator for granted off-heap memory. */

@@ -22,6 +22,7 @@ public final class MemorySettingGroup implements SettingGroup {
                 MemorySettings.SHUFFLE_MEMORY_FRACTION,
                 MemorySettings.OFF_HEAP_ENABLED,
                 MemorySettings.OFF_HEAP_SIZE,
-                MemorySettings.FAIL_ON_LEAK);
+                MemorySettings.FAIL_ON_LEAK,
+                MemorySettings.FORCED_SPILL_INTERVAL);
     }
 }

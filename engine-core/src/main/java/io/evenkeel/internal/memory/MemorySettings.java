@@ -98,6 +98,14 @@ public record MemorySettings(
             "For tests of the engine: whether a task fails if it ends without releasing its memory."
                     + " Otherwise a warning names the memory consumer.");
 
+    public static final Setting<Integer> FORCED_SPILL_INTERVAL = Setting.integer(
+            "evenkeel.memory.forcedSpillInterval",
+            0,
+            0,
+            Integer.MAX_VALUE,
+            "For tests of the engine: if it is n, every n-th request for execution memory that other operators of the task"
+                    + " could serve spills them first. 0 turns this off.");
+
     /** Rejects static fractions whose sum exceeds the heap. */
     public MemorySettings {
         if (mode == MemoryLayout.Mode.STATIC && storageMemoryFraction + shuffleMemoryFraction > 1) {

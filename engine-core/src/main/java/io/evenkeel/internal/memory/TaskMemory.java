@@ -37,6 +37,7 @@ public final class TaskMemory implements AutoCloseable {
     private long borrowedBytes;
     private @Nullable MemoryConsumer spilling;
     private boolean closed;
+    private long requestsBesideOthers;
 
     TaskMemory(MemoryManager manager, TaskAttemptId task, MemoryLender lender) {
         this.manager = manager;
@@ -64,6 +65,9 @@ public final class TaskMemory implements AutoCloseable {
             throw new IllegalStateException(task + ": the " + consumer.name() + " acquires " + bytes
                     + " bytes while the " + spilling.name() + " spills");
         }
+        if (isSpillForced(consumer)) {
+            spillAllBut(consumer);
+        }
         long granted = 0;
         boolean complete = false;
         try {
@@ -79,6 +83,13 @@ public final class TaskMemory implements AutoCloseable {
         }
         record(granted, consumer);
         return granted;
+    }
+
+    private boolean isSpillForced(MemoryConsumer asking) {
+        int interval = manager.forcedSpillInterval();
+        return interval > 0
+                && held.keySet().stream().anyMatch(other -> other != asking && !(other instanceof Unspillable))
+                && ++requestsBesideOthers % interval == 0;
     }
 
     /** Acquires what the pool grants, and borrows the rest if it can. */
@@ -220,15 +231,15 @@ public final class TaskMemory implements AutoCloseable {
                 wasShort = true;
                 LoggerFactory.getLogger(TaskMemory.class)
                         .warn("{}: there is no room for {} bytes of the {}, spilling", task, granted, consumer.name());
-                spillAll();
+                spillAllBut(null);
             }
         }
     }
 
-    private void spillAll() throws IOException {
+    private void spillAllBut(@Nullable MemoryConsumer spared) throws IOException {
         for (MemoryConsumer consumer : List.copyOf(held.keySet())) {
             Long bytes = held.get(consumer);
-            if (bytes != null) {
+            if (bytes != null && consumer != spared) {
                 spill(consumer, bytes);
             }
         }

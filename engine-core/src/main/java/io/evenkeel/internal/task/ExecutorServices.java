@@ -90,6 +90,7 @@ public record ExecutorServices(
         MemorySettings settings = MemorySettings.from(configuration);
         MemoryLayout heap = MemoryLayout.of(size.heap(), settings);
         MemoryManager memory = new MemoryManager(heap.pool(), settings.offHeapPool());
+        memory.forceSpills(configuration.get(MemorySettings.FORCED_SPILL_INTERVAL));
         try {
             LocalDirectories directories =
                     new LocalDirectories(LocalDirectories.roots(configuration), executor.value());

@@ -146,6 +146,13 @@ public final class BatchBuilder {
         return batch;
     }
 
+    /** Returns the rows as a batch that stays valid, and starts the next one in new memory. There must be a row type. */
+    public Batch detach() {
+        Batch built = build();
+        begin(built.rowType());
+        return built;
+    }
+
     /** Starts the next batch in the same memory. Nothing may refer to the last batch's dictionaries any more. */
     public void recycle() {
         batch.recycle();

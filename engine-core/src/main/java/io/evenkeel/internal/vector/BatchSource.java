@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream of batches. Confined to the task's thread. The caller that opened it closes it, and may do so twice. */
 public interface BatchSource extends Closeable {
-    /** Returns the next 1 to {@value Batch#MAX_ROWS} rows, which are valid until the next call, or null at the end. */
+    /**
+     * Returns the next 1 to {@value Batch#MAX_ROWS} rows, or null at the end. They are valid until the next call, even if the
+     * caller acquires memory and so makes this source spill.
+     */
     @Nullable
     Batch next() throws IOException;
 

@@ -81,8 +81,8 @@ final class StateColumns {
     }
 
     /**
-     * Returns the states of consecutive groups: {@code count} of them, or fewer if they are large. A batch of objects is valid until
-     * the next call.
+     * Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. No memory is
+     * reused, because a spill encodes the later groups while the next operator still reads this batch.
      */
     Batch encode(GroupedAccumulator<Object, Object> states, int first, int count) {
         if (!parts.isEmpty()) {
@@ -96,11 +96,10 @@ final class StateColumns {
             columns.settle();
             return columns;
         }
-        objects.clear();
         while (objects.size() < count && !objects.isFull()) {
             objects.add(states.get(first + objects.size()));
         }
-        return objects.build();
+        return objects.detach();
     }
 
     private Batch encodeParts(List<GroupedAccumulator<Object, Object>> states, int first, int count) {

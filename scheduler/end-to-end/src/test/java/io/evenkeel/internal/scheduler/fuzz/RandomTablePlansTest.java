@@ -58,6 +58,8 @@ class RandomTablePlansTest {
                 "4k",
                 "evenkeel.shuffle.chunkSize",
                 "8k",
+                "evenkeel.memory.forcedSpillInterval",
+                String.valueOf(random.nextInt(4)),
                 "evenkeel.adaptive.split.minRecords",
                 "500");
     }
