@@ -27,6 +27,9 @@ final class SplitKeysLevelTest {
     /** Even shares: a cell is a quarter of one, and as much again is for what a sample leaves open and for keys as they hash. */
     private static final double MOST = 2;
 
+    /** Only 100 keys are counted. Under Zipf's law the next ones each have a fifth of a share of 200, and collide by hash. */
+    private static final double MOST_WITH_UNCOUNTED_HOT_KEYS = 2.5;
+
     @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
@@ -90,9 +93,10 @@ final class SplitKeysLevelTest {
                         assertThat(sizes).hasSize(partitions);
                         assertThat(sizes.stream().mapToLong(Long::longValue).sum())
                                 .isEqualTo(ROWS);
+                        double most = hot == Hot.ZIPF && partitions > 100 ? MOST_WITH_UNCOUNTED_HOT_KEYS : MOST;
                         assertThat(sizes)
                                 .as(hot + ", " + partitions + " partitions")
-                                .allMatch(size -> size <= MOST * ROWS / partitions);
+                                .allMatch(size -> size <= most * ROWS / partitions);
                     }
                 }
             }
