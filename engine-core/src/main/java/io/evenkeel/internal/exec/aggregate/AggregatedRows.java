@@ -89,14 +89,14 @@ public final class AggregatedRows implements Records<Object> {
         return true;
     }
 
-    @SuppressWarnings("NullAway") // a pair may hold nulls, and a result that is not columnar has states
+    @SuppressWarnings("NullAway") // a pair may hold nulls
     private @Nullable Object next() throws Exception {
         if (position == states.size()) {
-            HashAggregation.Groups groups = aggregation.next();
+            HashAggregation.Groups groups = aggregation.nextGroups();
             if (groups == null) {
                 return null;
             }
-            keys = decoder.of(groups.batch());
+            keys = decoder.of(groups.keys());
             states = groups.states();
             position = 0;
         }
@@ -115,8 +115,7 @@ public final class AggregatedRows implements Records<Object> {
         @Override
         public @Nullable Batch next() throws IOException {
             try {
-                HashAggregation.Groups groups = aggregation.next();
-                return groups == null ? null : groups.batch();
+                return aggregation.nextPairs();
             } catch (IOException | RuntimeException e) {
                 throw e;
             } catch (Exception e) {

@@ -111,7 +111,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return new HashAggregation(Step.PARTIAL, combiner, context, output, maxBytes);
     }
 
-    /** Creates the final or the single step, whose result is read with {@link #next}. */
+    /** Creates the final or the single step, whose result is read with {@link #nextPairs} or {@link #nextGroups}. */
     static HashAggregation spilling(Step step, Combiner<Object, Object> combiner, AggregationContext context) {
         return new HashAggregation(step, combiner, context, null, MAX_TABLE_BYTES);
     }
@@ -234,7 +234,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         }
         isColumnar &= table.isColumnar();
         while (nextGroup < table.size()) {
-            spilled.add(nextPairs());
+            spilled.add(takePairs());
         }
         clear(false);
         spilled.flush();
@@ -245,12 +245,12 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     private void flush(boolean mayRefill) throws Exception {
         controller.flushed(table.size());
         while (nextGroup < table.size()) {
-            Objects.requireNonNull(output).write(nextPairs());
+            Objects.requireNonNull(output).write(takePairs());
         }
         clear(mayRefill && !controller.passesThrough());
     }
 
-    private Batch nextPairs() {
+    private Batch takePairs() {
         Batch pairs = table.pairs(nextGroup);
         nextGroup += pairs.size();
         return pairs;
@@ -274,38 +274,47 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         }
     }
 
-    /** Returns whether all states of the result can be read as columns. Valid after {@link #finish}. */
+    /**
+     * Returns whether all states so far are stored in columns, so that the result is best read as pairs. Spilled states may yet
+     * become objects when they are merged.
+     */
     boolean isColumnar() {
         return isColumnar;
     }
 
-    /** Returns the next groups of the result, or null at the end. Throws what the combiner throws. */
-    @Nullable
-    Groups next() throws Exception {
+    /** Moves on to a table that has groups left, and returns false at the end. Throws what the combiner throws. */
+    private boolean hasGroups() throws Exception {
         while (nextGroup == table.size()) {
             clear(false);
             BatchSource partition = spilled.nextPartition();
             if (partition == null) {
-                return null;
+                return false;
             }
             maxGroups = spilled.maxGroups();
             merge(partition);
         }
-        if (isColumnar) {
-            return new Groups(nextPairs(), null);
+        return true;
+    }
+
+    /** Returns the next keys and states of the result, or null at the end. They stay valid if the table is spilled. */
+    @Nullable
+    Batch nextPairs() throws Exception {
+        return hasGroups() ? takePairs() : null;
+    }
+
+    /** Works like {@link #nextPairs}, but does not encode the states. */
+    @Nullable
+    Groups nextGroups() throws Exception {
+        if (!hasGroups()) {
+            return null;
         }
         Batch keys = table.keys(nextGroup);
         nextGroup += keys.size();
         return new Groups(keys, table.objects(nextGroup - keys.size(), keys.size()));
     }
 
-    /**
-     * Some groups of the result, which stay valid if the table is spilled.
-     *
-     * @param batch pairs of keys and states if the result is columnar; otherwise only the keys
-     * @param states null if the result is columnar
-     */
-    record Groups(Batch batch, @Nullable List<@Nullable Object> states) {}
+    /** Some groups of the result. */
+    record Groups(Batch keys, List<@Nullable Object> states) {}
 
     /** Frees the memory and deletes the spill files. Idempotent. */
     @Override

@@ -231,6 +231,35 @@ final class MixedStatesTest {
                 Arrays::<Object>asList);
     }
 
+    private static BigDecimal price(long row, int users) {
+        return new BigDecimal(row >= users && row % 100 == 0 ? "0.3333333333333333" : "1000000.00");
+    }
+
+    /** All partial sums fit their words. Sums of over 18 digits appear only when the spilled ones are merged. */
+    @Test
+    void statesMayStopBeingColumnarAfterASpill() {
+        int users = 40_000;
+        try (TestCluster cluster = TestCluster.of(
+                new ExecutorSize(1, 1, ByteSize.ofMib(64)),
+                directory,
+                "evenkeel.memory.fraction",
+                "0.05",
+                "evenkeel.default.parallelism",
+                "2")) {
+            List<Pair<Integer, BigDecimal>> sums = cluster.session()
+                    .range(0, 2L * users)
+                    .map(row -> new Event((int) (row % users), null, null, null, price(row, users)))
+                    .aggregateBy(key(Event::user), sumDecimal(Event::price), Pair::of)
+                    .withPartitions(1)
+                    .collect();
+            assertThat(cluster.spills()).isPositive();
+            Map<Integer, BigDecimal> byUser = sums.stream().collect(Collectors.toMap(Pair::key, Pair::value));
+            assertThat(byUser.size()).isEqualTo(users);
+            byUser.forEach((user, sum) ->
+                    assertThat(sum).isEqualTo(price(user, users).add(price(users + user, users))));
+        }
+    }
+
     @Test
     void resultsFollowSql() {
         compare(2, 6_000);
