@@ -207,11 +207,25 @@ final class Checker {
                 "an attempt of an old stage attempt may publish: " + attempt);
     }
 
-    /** An attempt that was allowed to has published. */
+    /**
+     * An attempt that was allowed to has published. A split that was rolled back and abandoned may still do so. Of the outputs that
+     * publish, only files are split, and their commit takes only the files of accepted attempts.
+     */
     void published(TaskAttemptId attempt) {
+        if (!running.containsKey(attempt) && isSplit(attempt)) {
+            return;
+        }
         published.put(place(attempt), attempt);
         TaskAttemptId winner = accepted.get(place(attempt));
         Violation.unless(winner == null || winner.equals(attempt), attempt + " publishes after " + winner);
+    }
+
+    private boolean isSplit(TaskAttemptId attempt) {
+        int task = attempt.partition().value();
+        return AdaptedReads.siblings(
+                        workload.job(workload.jobOf(attempt.stage())).result())
+                .stream()
+                .anyMatch(siblings -> task >= siblings.firstTask() && task < siblings.endTask());
     }
 
     private void acceptOutput(MapStatus status) {
