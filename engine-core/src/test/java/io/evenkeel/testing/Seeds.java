@@ -5,12 +5,12 @@ import java.nio.file.Path;
 /**
  * Runs tests of random input on seeds, and tells how to replay the one that failed.
  *
- * <p>The seeds of a test class are the same in every run, so a build that passed passes again. With {@code
- * -Devenkeel.test.seed=N} the only seed is N.
+ * <p>The seeds of a test class are the same in every run. With {@code -Devenkeel.test.seed=N} the only seed is N.
  */
 public final class Seeds {
 
     private static final String PROPERTY = "evenkeel.test.seed";
+    private static final int MAX_EXTRA_SEEDS = 50;
 
     private Seeds() {}
 
@@ -29,6 +29,25 @@ public final class Seeds {
         }
         for (int i = 0; i < count; i++) {
             run(testClass, seed(testClass, i), test);
+        }
+    }
+
+    /**
+     * Runs the test on {@code count} seeds, and then on more of them until {@code coverage} passes. It asserts that
+     * certain paths ran, which with concurrent tasks depends on timing as well as on the seeds. A replay skips it.
+     */
+    public static void untilCovered(String testClass, int count, SeedTest test, Runnable coverage) {
+        each(testClass, count, test);
+        for (int next = count; !isReplay(); next++) {
+            try {
+                coverage.run();
+                return;
+            } catch (AssertionError uncovered) {
+                if (next == count + MAX_EXTRA_SEEDS) {
+                    throw uncovered;
+                }
+            }
+            run(testClass, seed(testClass, next), test);
         }
     }
 

@@ -19,6 +19,22 @@ class SeedsTest {
     }
 
     @Test
+    void addsSeedsUntilTheCoverageIsReached() {
+        List<Long> seen = new ArrayList<>();
+        Seeds.untilCovered("A", 3, seen::add, () -> assertThat(seen).hasSizeGreaterThan(6));
+        assertThat(seen).hasSize(7).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void failsIfTheCoverageIsNeverReached() {
+        List<Long> seen = new ArrayList<>();
+        Runnable coverage = () -> assertThat(seen).as("a path").isEmpty();
+        assertThatThrownBy(() -> Seeds.untilCovered("A", 3, seen::add, coverage))
+                .hasMessageContaining("a path");
+        assertThat(seen).hasSize(53);
+    }
+
+    @Test
     void failureNamesSeedAndCommand() {
         List<Long> seen = new ArrayList<>();
         assertThatThrownBy(() -> Seeds.each("some.ClassTest", 5, seed -> {

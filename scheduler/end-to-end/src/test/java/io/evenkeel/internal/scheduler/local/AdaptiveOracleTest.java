@@ -53,12 +53,11 @@ final class AdaptiveOracleTest {
     }
 
     private void run(String name, int seeds) {
-        Seeds.each(name, seeds, seed -> runOne(new Random(seed)));
-        System.out.println(name + ": " + applied + ", executors killed in the middle: " + deaths);
-        if (Long.getLong("evenkeel.test.seed") == null) {
+        Seeds.untilCovered(name, seeds, seed -> runOne(new Random(seed)), () -> {
             assertThat(applied).containsKeys(RULES);
             assertThat(deaths).isPositive();
-        }
+        });
+        System.out.println(name + ": " + applied + ", executors killed in the middle: " + deaths);
     }
 
     private void runOne(Random random) throws Exception {

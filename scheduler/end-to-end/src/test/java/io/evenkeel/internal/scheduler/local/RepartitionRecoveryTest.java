@@ -48,11 +48,12 @@ class RepartitionRecoveryTest {
 
     private void run(String name, int seeds, int rows, int partitions) {
         int[] again = {0};
-        Seeds.each(name, seeds, seed -> again[0] += runOne(new Random(seed), rows, partitions));
+        Seeds.untilCovered(
+                name,
+                seeds,
+                seed -> again[0] += runOne(new Random(seed), rows, partitions),
+                () -> assertThat(again[0]).as("stage attempts after a loss").isPositive());
         System.out.println(name + ": " + again[0] + " stage attempts after the first");
-        if (Long.getLong("evenkeel.test.seed") == null) {
-            assertThat(again[0]).as("attempts that the deaths have cost").isPositive();
-        }
     }
 
     /** Returns how many further attempts of stages there were. */

@@ -55,13 +55,12 @@ final class SkewedPlansTest {
     }
 
     private void run(String name, int seeds) {
-        Seeds.each(name, seeds, seed -> runSession(new Random(seed)));
-        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed
-                + ", stages rolled back: " + rolledBack);
-        if (Long.getLong("evenkeel.test.seed") == null) {
+        Seeds.untilCovered(name, seeds, seed -> runSession(new Random(seed)), () -> {
             assertThat(applied.keySet()).containsAll(SkewedPlan.RULES);
             assertThat(killed).isPositive();
-        }
+        });
+        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed
+                + ", stages rolled back: " + rolledBack);
     }
 
     private void runSession(Random random) {

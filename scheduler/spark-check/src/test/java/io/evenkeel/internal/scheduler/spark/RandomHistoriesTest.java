@@ -44,10 +44,11 @@ class RandomHistoriesTest {
 
     private static void runHistories(String test, int count, Path directory) {
         AtomicInteger recovered = new AtomicInteger();
-        Seeds.each("RandomHistoriesTest#" + test, count, seed -> recovered.addAndGet(run(seed, directory)));
-        if (!Seeds.isReplay()) {
-            assertThat(recovered).as("right results after a loss").hasPositiveValue();
-        }
+        Seeds.untilCovered(
+                "RandomHistoriesTest#" + test,
+                count,
+                seed -> recovered.addAndGet(run(seed, directory)),
+                () -> assertThat(recovered).as("right results after a loss").hasPositiveValue());
     }
 
     static int run(long seed, Path directory) throws TimeoutException {

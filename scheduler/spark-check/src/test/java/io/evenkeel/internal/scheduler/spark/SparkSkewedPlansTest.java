@@ -8,6 +8,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.SkewedPlan;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.SeedTest;
 import io.evenkeel.testing.Seeds;
 import java.util.Random;
 import java.util.Set;
@@ -88,7 +89,7 @@ class SparkSkewedPlansTest {
                     applied.add(adapted.rule());
                 }
             });
-            Seeds.each("SparkSkewedPlansTest#" + test, plans, seed -> {
+            SeedTest onePlan = seed -> {
                 Random random = new Random(seed);
                 int firstShuffle = context.sc().newShuffleId();
                 SkewedPlan plan = SkewedPlan.of(spark, random);
@@ -98,10 +99,12 @@ class SparkSkewedPlansTest {
                     LostMaps.after(context, firstShuffle, 0);
                     plan.verify(rows.collect());
                 }
-            });
-        }
-        if (Long.getLong("evenkeel.test.seed") == null) {
-            assertThat(applied).containsAll(SkewedPlan.RULES);
+            };
+            Seeds.untilCovered(
+                    "SparkSkewedPlansTest#" + test,
+                    plans,
+                    onePlan,
+                    () -> assertThat(applied).containsAll(SkewedPlan.RULES));
         }
     }
 }
