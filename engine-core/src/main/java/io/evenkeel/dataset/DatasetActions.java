@@ -94,7 +94,7 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
     }
 
     private List<T> collect(CallSite site) {
-        return answersOf(site, Actions.<T>collect());
+        return CollectSmallSort.<T>rows(session, node, site).orElseGet(() -> answersOf(site, Actions.<T>collect()));
     }
 
     /** Runs {@link #collect} asynchronously. Cancelling the future cancels the job. */

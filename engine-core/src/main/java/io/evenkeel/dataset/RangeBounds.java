@@ -3,6 +3,7 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.exec.operator.KeyReservoir;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -13,9 +14,15 @@ import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.Sink;
+import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the range bounds of sorts. A one-time job samples the keys, and the bounds give each range about the same
@@ -43,38 +50,54 @@ final class RangeBounds {
             if (node instanceof ExchangeNode exchange
                     && exchange.partitioning() instanceof Partitioning.Range range
                     && range.bounds().get() == null) {
-                range.bounds().compareAndSet(null, choose(session, exchange, range));
+                choose(
+                        exchange,
+                        range.partitions() == 1 ? List.of() : runSampling(session, exchange, keysOnly(exchange)));
             }
         }
     }
 
-    private static List<Object> choose(EngineSession session, ExchangeNode exchange, Partitioning.Range range) {
-        int ranges = range.partitions();
-        if (ranges == 1) {
-            return List.of();
-        }
-        PlanNode input = exchange.input();
-        long wanted = (long) SAMPLES_PER_RANGE * ranges / input.partitions();
-        int size = (int) Math.max(MIN_SAMPLES_PER_PARTITION, Math.min(MAX_SAMPLES_PER_PARTITION, wanted));
-        List<WeightedKey> sample = sampleWithRetries(session, exchange, size);
-        try {
-            return cut(sample, ranges, range.order());
-        } catch (RuntimeException e) {
-            throw new EngineException(
-                    ErrorCode.JOB_FAILED,
-                    exchange.callSite().operation() + " at "
-                            + exchange.callSite().place()
-                            + ": the keys cannot be sorted: " + Thrown.textOf(e)
-                            + ". The comparator or the compareTo of the keys' class must define a total order.",
-                    e);
-        }
+    private static PartitionAction<Object, KeySample> keysOnly(ExchangeNode exchange) {
+        SerializableFunction<Object, Object> key = exchange.key();
+        int size = sampleSize(exchange);
+        return PartitionAction.ofAnyPartitions((rows, context) -> sample(rows, context, key, size, null));
     }
 
-    /** A job fails if indeterminate rows are lost after its first result. A sample has no reader yet, so it starts again. */
-    private static List<WeightedKey> sampleWithRetries(EngineSession session, ExchangeNode exchange, int size) {
+    /** Returns the number of keys to draw from each input partition of a range exchange. */
+    static int sampleSize(ExchangeNode exchange) {
+        long wanted = (long) SAMPLES_PER_RANGE
+                * exchange.partitions()
+                / exchange.input().partitions();
+        return (int) Math.max(MIN_SAMPLES_PER_PARTITION, Math.min(MAX_SAMPLES_PER_PARTITION, wanted));
+    }
+
+    /** @param observer also receives every row until it returns false */
+    static KeySample sample(
+            Records<Object> rows,
+            TaskContext context,
+            SerializableFunction<Object, Object> key,
+            int size,
+            @Nullable Sink<Object> observer)
+            throws Exception {
+        KeyReservoir drawn = new KeyReservoir(
+                key, size, RowDraws.stream(0, context.partition().value()));
+        drawn.sample(rows, observer);
+        return new KeySample(drawn.rows(), drawn.keys());
+    }
+
+    /**
+     * Runs an action on the input of an exchange, and returns its answers in partition order. A job fails if indeterminate
+     * rows are lost after its first result. A sample has no reader yet, so it starts again.
+     */
+    static <R> List<R> runSampling(EngineSession session, ExchangeNode exchange, PartitionAction<Object, R> action) {
+        CallSite site = new CallSite(
+                "sample for " + exchange.callSite().operation(),
+                exchange.callSite().place());
         for (int attempt = 1; ; attempt++) {
             try {
-                return sample(session, exchange, size);
+                TreeMap<PartitionIndex, R> answers = new TreeMap<>();
+                session.runAsPlanned(exchange.input(), action, site, answers::put);
+                return new ArrayList<>(answers.values());
             } catch (EngineException e) {
                 if (e.code() != ErrorCode.SHUFFLE_OUTPUT_LOST
                         || exchange.input().determinism() != Determinism.INDETERMINATE
@@ -85,28 +108,31 @@ final class RangeBounds {
         }
     }
 
-    private static List<WeightedKey> sample(EngineSession session, ExchangeNode exchange, int size) {
-        List<WeightedKey> sample = new ArrayList<>();
-        CallSite site = new CallSite(
-                "sample for " + exchange.callSite().operation(),
-                exchange.callSite().place());
-        session.<Object, KeySample>runAsPlanned(
-                exchange.input(), sampling(exchange.key(), size), site, (partition, part) -> {
-                    double weight = part.keys().isEmpty()
-                            ? 0
-                            : (double) part.rows() / part.keys().size();
-                    part.keys().forEach(key -> sample.add(new WeightedKey(key, weight)));
-                });
-        return sample;
+    /** Sets the bounds of a range exchange, unless another job has done so meanwhile. */
+    static void choose(ExchangeNode exchange, List<KeySample> samples) {
+        Partitioning.Range range = (Partitioning.Range) exchange.partitioning();
+        List<WeightedKey> keys = new ArrayList<>();
+        for (KeySample sample : samples) {
+            sample.keys()
+                    .forEach(key -> keys.add(new WeightedKey(
+                            key, (double) sample.rows() / sample.keys().size())));
+        }
+        withOrder(exchange, order -> range.bounds().compareAndSet(null, cut(keys, range.partitions(), order)));
     }
 
-    private static PartitionAction<Object, KeySample> sampling(SerializableFunction<Object, Object> key, int size) {
-        return PartitionAction.ofAnyPartitions((rows, context) -> {
-            KeyReservoir drawn = new KeyReservoir(
-                    key, size, RowDraws.stream(0, context.partition().value()));
-            drawn.sample(rows);
-            return new KeySample(drawn.rows(), drawn.keys());
-        });
+    /** Runs code that compares the keys of a range exchange on the driver, and explains its failure. */
+    static void withOrder(ExchangeNode exchange, Consumer<Comparator<Object>> comparing) {
+        try {
+            comparing.accept(((Partitioning.Range) exchange.partitioning()).order());
+        } catch (RuntimeException e) {
+            throw new EngineException(
+                    ErrorCode.JOB_FAILED,
+                    exchange.callSite().operation() + " at "
+                            + exchange.callSite().place()
+                            + ": the keys cannot be sorted: " + Thrown.textOf(e)
+                            + ". The comparator or the compareTo of the keys' class must define a total order.",
+                    e);
+        }
     }
 
     /**

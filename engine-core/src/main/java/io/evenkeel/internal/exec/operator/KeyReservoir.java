@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.Sink;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class KeyReservoir {
     private final int size;
     private final SplittableRandom random;
     private final List<Object> keys = new ArrayList<>();
+    private @Nullable Sink<Object> observer;
     private long rows;
 
     /** The largest of as many random numbers as there are places: what a row has to be below to be taken. */
@@ -40,12 +42,13 @@ public final class KeyReservoir {
         this.random = random;
     }
 
-    /** Goes over all rows. */
-    public void sample(Records<Object> sampled) throws Exception {
+    /** @param firstRows also receives every row, with all of its columns, until it returns false */
+    public void sample(Records<Object> sampled, @Nullable Sink<Object> firstRows) throws Exception {
+        observer = firstRows;
         if (sampled.forEachRemaining(new Columns())) {
             return;
         }
-        while (pass(sampled) && sampled.tryAdvance(this::take)) {}
+        while ((observer != null || pass(sampled)) && sampled.tryAdvance(this::offer)) {}
     }
 
     /** The keys that were drawn. */
@@ -66,7 +69,20 @@ public final class KeyReservoir {
         return more;
     }
 
-    private boolean take(Object row) throws Exception {
+    private boolean offer(Object row) throws Exception {
+        if (observer != null && !observer.accept(row)) {
+            observer = null;
+        }
+        if (passed > 0) {
+            passed--;
+            rows++;
+        } else {
+            take(row);
+        }
+        return true;
+    }
+
+    private void take(Object row) throws Exception {
         Object drawn = key.apply(row);
         rows++;
         if (keys.size() < size) {
@@ -75,7 +91,6 @@ public final class KeyReservoir {
             keys.set(random.nextInt(size), drawn);
         }
         passed = keys.size() < size ? 0 : rowsToPass();
-        return true;
     }
 
     private long rowsToPass() {
@@ -95,17 +110,12 @@ public final class KeyReservoir {
 
         @Override
         public @Nullable BitSet componentsRead(ComponentReads reads) {
-            return reads.components(key);
+            return observer == null ? reads.components(key) : null;
         }
 
         @Override
         public boolean accept(Object row) throws Exception {
-            if (passed > 0) {
-                passed--;
-                rows++;
-            } else {
-                KeyReservoir.this.take(row);
-            }
+            offer(row);
             return areColumns;
         }
 
@@ -121,7 +131,7 @@ public final class KeyReservoir {
             areColumns = true;
             int at = 0;
             while (at < columns.size()) {
-                int next = (int) Math.min(passed, columns.size() - at);
+                int next = observer != null ? 0 : (int) Math.min(passed, columns.size() - at);
                 passed -= next;
                 rows += next;
                 at += next;
@@ -134,7 +144,7 @@ public final class KeyReservoir {
 
         private void takeAt(ColumnRows columns, int at) throws Exception {
             try {
-                KeyReservoir.this.take(columns.mapped(at));
+                offer(columns.mapped(at));
             } catch (Exception e) {
                 throw columns.failed(at, e);
             }

@@ -67,6 +67,11 @@ public final class ResultWriter<T> {
         return rows;
     }
 
+    /** Returns the length of the encoded rows. */
+    public long bytes() {
+        return totalBytes + chunk.position();
+    }
+
     /** The rows that were added. Call it once. */
     public List<T> finish() {
         endChunk();

@@ -6,6 +6,7 @@ public enum RuleName {
     PRUNE_COLUMNS("PruneColumns"),
     BROADCAST_SMALL_SIDE("BroadcastSmallSide"),
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
+    COLLECT_SMALL_SORT("CollectSmallSort"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
 

@@ -10,6 +10,8 @@ import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.testing.Seeds;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -18,8 +20,10 @@ final class KeyReservoirTest {
 
     private static KeyReservoir sample(int rows, int size, SplittableRandom random) throws Exception {
         KeyReservoir sample = new KeyReservoir(row -> row, size, random);
-        sample.sample(new IteratorRecords<>(
-                IntStream.range(0, rows).<Object>mapToObj(row -> row).iterator()));
+        sample.sample(
+                new IteratorRecords<>(
+                        IntStream.range(0, rows).<Object>mapToObj(row -> row).iterator()),
+                null);
         return sample;
     }
 
@@ -95,11 +99,17 @@ final class KeyReservoirTest {
             int rows = 1024 + random.nextInt(20_000);
             SerializableFunction<Object, Object> number = row -> ((Row) row).number();
             KeyReservoir found = new KeyReservoir(number, size, new SplittableRandom(seed));
-            found.sample(inColumns(rows));
+            found.sample(inColumns(rows), null);
             KeyReservoir mapped = new KeyReservoir(row -> row, size, new SplittableRandom(seed));
-            mapped.sample(new MapOperator<>("map", number).open(inColumns(rows), new RecordedTask(0, 0)));
+            mapped.sample(new MapOperator<>("map", number).open(inColumns(rows), new RecordedTask(0, 0)), null);
             KeyReservoir expected = sample(rows, size, new SplittableRandom(seed));
-            assertThat(found.rows()).isEqualTo(rows).isEqualTo(mapped.rows());
+            KeyReservoir observed = new KeyReservoir(number, size, new SplittableRandom(seed));
+            int wanted = 1 + random.nextInt(rows);
+            List<Object> first = new ArrayList<>();
+            observed.sample(inColumns(rows), row -> first.add(number.apply(row)) && first.size() < wanted);
+            assertThat(first).isEqualTo(IntStream.range(0, wanted).boxed().toList());
+            assertThat(observed.keys()).isEqualTo(expected.keys());
+            assertThat(found.rows()).isEqualTo(rows).isEqualTo(mapped.rows()).isEqualTo(observed.rows());
             assertThat(found.keys()).isEqualTo(expected.keys()).isEqualTo(mapped.keys());
         });
     }

@@ -50,6 +50,8 @@ public final class TestCluster implements AutoCloseable, PlanRunnerFactory {
                 .runners(this)
                 .listener(events::add)
                 .config("evenkeel.memory.failOnLeak", "true")
+                // Small sorts must run on the executors here, as large ones do.
+                .config("evenkeel.optimizer.excludedRules", "CollectSmallSort")
                 .config("evenkeel.local.dirs", directory.toString());
         for (int i = 0; i < settings.length; i += 2) {
             builder.config(settings[i], settings[i + 1]);
