@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which columns the properties of a row class stand for, in every format. A component has the name that {@link ColumnName}
@@ -29,10 +30,14 @@ public final class RecordColumns {
     private final List<Property> properties;
     private final List<String> names;
     private final Map<String, Integer> exact = new HashMap<>();
-    private final Map<String, Integer> alike = new HashMap<>();
+    private final boolean isBean;
+
+    /** The components by their {@link #key}, computed on first use. Threads may race to set it, as the map is immutable. */
+    private @Nullable Map<String, Integer> alike;
 
     private RecordColumns(RowClass rows) {
         this.properties = rows.properties();
+        this.isBean = !rows.type().isRecord() && rows.schema().isEmpty();
         this.names = properties.stream().map(Property::column).toList();
         for (int i = 0; i < names.size(); i++) {
             Integer other = exact.put(names.get(i), i);
@@ -43,15 +48,25 @@ public final class RecordColumns {
                                 + properties.get(i).name() + "' of "
                                 + rows.type().getName() + " both map to the column '" + names.get(i) + "'");
             }
-            alike.merge(key(names.get(i)), i, (one, another) -> SEVERAL);
         }
-        for (int i = 0;
-                i < names.size() && !rows.type().isRecord() && rows.schema().isEmpty();
-                i++) {
-            // JavaBeans call a field isActive "active".
-            alike.putIfAbsent(key(PropertyFinder.stem(names.get(i))), i);
+    }
+
+    private Map<String, Integer> alike() {
+        Map<String, Integer> known = alike;
+        if (known == null) {
+            Map<String, Integer> byKey = new HashMap<>();
+            for (int i = 0; i < names.size(); i++) {
+                byKey.merge(key(names.get(i)), i, (one, another) -> SEVERAL);
+            }
+            for (int i = 0; isBean && i < names.size(); i++) {
+                // JavaBeans call a field isActive "active".
+                byKey.putIfAbsent(key(PropertyFinder.stem(names.get(i))), i);
+            }
+            byKey.put("", SEVERAL);
+            known = Map.copyOf(byKey);
+            alike = known;
         }
-        alike.put("", SEVERAL);
+        return known;
     }
 
     /**
@@ -97,7 +112,7 @@ public final class RecordColumns {
 
     /** The one component whose name differs from that of a column in case, blanks and punctuation, but not in more. */
     public OptionalInt loosely(String column) {
-        int place = exact.containsKey(column) ? SEVERAL : alike.getOrDefault(key(column), SEVERAL);
+        int place = exact.containsKey(column) ? SEVERAL : alike().getOrDefault(key(column), SEVERAL);
         return place == SEVERAL ? OptionalInt.empty() : OptionalInt.of(place);
     }
 

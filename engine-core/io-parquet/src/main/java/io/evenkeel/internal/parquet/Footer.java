@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
@@ -28,6 +29,8 @@ public record Footer(
         String createdBy,
         FileMetadata metadata) {
 
+    private static final Pattern BUILD_DETAILS = Pattern.compile("\\s*\\(.*");
+
     /** Returns a human-readable summary of the footer. */
     String words() {
         String packed = rowGroups.isEmpty()
@@ -39,7 +42,9 @@ public record Footer(
                         .sorted()
                         .collect(Collectors.joining(", ", ", ", ""));
         return "Parquet (detected from its footer)" + packed
-                + (createdBy.isEmpty() ? "" : ", written by " + createdBy.replaceAll("\\s*\\(.*", ""));
+                + (createdBy.isEmpty()
+                        ? ""
+                        : ", written by " + BUILD_DETAILS.matcher(createdBy).replaceAll(""));
     }
 
     /** Returns the partition columns in the file's path. */

@@ -50,12 +50,12 @@ public final class SchemaChecks {
         if (files.read().isEmpty()) {
             return;
         }
-        Coverage coverage = new Coverage();
-        files.read().forEach(file -> decimals.add(type.valueType(), coverage.add(type, file), List.of()));
+        Coverage coverage = new Coverage(new RowShape.OfRecords<>(type));
+        files.read().forEach(file -> decimals.add(type.valueType(), coverage.add(file), List.of()));
         if (!coverage.missing.isEmpty()) {
             for (Footer file : files.skipped()) {
                 try {
-                    coverage.add(type, file);
+                    coverage.add(file);
                 } catch (EngineException e) {
                     // A file that is not read need not fit the class.
                 }
@@ -71,10 +71,15 @@ public final class SchemaChecks {
         private final Set<String> found = new HashSet<>();
         private final Map<String, String> missing = new LinkedHashMap<>();
 
+        private final RowShape<?> shape;
+
+        Coverage(RowShape<?> shape) {
+            this.shape = shape;
+        }
+
         /** Returns how the file is read. */
-        GroupReading add(RowClass type, Footer file) {
-            GroupReading reading =
-                    ParquetSource.reading(file.file(), file.columns(), file.metadata(), new RowShape.OfRecords<>(type));
+        GroupReading add(Footer file) {
+            GroupReading reading = ParquetSource.reading(file.file(), file.columns(), file.metadata(), shape);
             add(reading, "", file);
             return reading;
         }
