@@ -47,7 +47,8 @@ final class ExecutorCommand {
     private static final Pattern OWN = Pattern.compile(
             "-XX:.*(?:Heap|AOT|OnError|OnOutOfMemory|AtExit|FlightRecording|ErrorFile|LogFile|PidFile).*");
 
-    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
+    private static final Pattern COLLECTOR =
+            Pattern.compile("-XX:\\+Use(?:Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\\b");
 
     /** The driver's collector and its tuning, which give way to that of the executors. A JVM refuses to start with two. */
     private static final Pattern OF_COLLECTOR =
@@ -77,10 +78,7 @@ final class ExecutorCommand {
                 configuration.get(LauncherSettings.EXECUTOR_JAVA_OPTIONS).strip();
         boolean hasOwnCollector = COLLECTOR.matcher(options).find();
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> SHARED.stream().anyMatch(option::startsWith))
-                .filter(option ->
-                        !(hasOwnCollector && OF_COLLECTOR.matcher(option).matches()))
-                .flatMap(option -> ofExecutors(option).stream())
+                .flatMap(option -> inherited(option, hasOwnCollector).stream())
                 .forEach(command::add);
         command.add("-Xmx" + size.heap().bytes());
         if (!options.isEmpty()) {
@@ -95,12 +93,15 @@ final class ExecutorCommand {
     }
 
     /** Returns an executor's form of a driver's option. It uses the archive that {@code bin/evenkeel} has created for executors. */
-    private static Optional<String> ofExecutors(String option) {
+    private static Optional<String> inherited(String option, boolean hasOwnCollector) {
         Matcher archive = OF_DRIVER.matcher(option);
         if (archive.matches() && Files.exists(Path.of(archive.group(1) + "-executors.jsa"))) {
             return Optional.of(ARCHIVE + archive.group(1) + "-executors.jsa");
         }
-        return OWN.matcher(option).matches() ? Optional.empty() : Optional.of(option);
+        boolean isShared = SHARED.stream().anyMatch(option::startsWith)
+                && !OWN.matcher(option).matches()
+                && !(hasOwnCollector && OF_COLLECTOR.matcher(option).matches());
+        return isShared ? Optional.of(option) : Optional.empty();
     }
 
     /** Sends a new process its startup parameters; the pipe stays open as long as the driver lives. */
