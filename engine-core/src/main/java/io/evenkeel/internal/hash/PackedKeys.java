@@ -171,14 +171,26 @@ final class PackedKeys {
         boolean usesArray = wanted.bits() < Integer.SIZE - 1 && 1L << wanted.bits() <= maxArrayLength;
         boolean keepsIndex = usesArray == (array.length > 0) && isShort(wanted) == isShort(packing);
         if (keepsIndex && (wanted == packing || (size > 0 && wanted.keepsWordsOf(packing)))) {
-            for (int word = 0; word < keys.length && keys[word].length != capacity; word++) {
-                keys[word] = Arrays.copyOf(keys[word], capacity);
-            }
-            array = usesArray && wanted != packing ? Arrays.copyOf(array, 1 << wanted.bits()) : array;
-            slots = usesArray ? slots : HashSlots.withRoom(slots, capacity);
-            packing = wanted;
-            return;
+            growInPlace(wanted, capacity);
+        } else {
+            repack(wanted, capacity, usesArray);
         }
+    }
+
+    /** Keeps the packed keys and their index, which are also valid in the wanted packing. */
+    private void growInPlace(KeyPacking wanted, int capacity) {
+        for (int word = 0; word < keys.length && keys[word].length != capacity; word++) {
+            keys[word] = Arrays.copyOf(keys[word], capacity);
+        }
+        if (array.length == 0) {
+            slots = HashSlots.withRoom(slots, capacity);
+        } else if (wanted != packing) {
+            array = Arrays.copyOf(array, 1 << wanted.bits());
+        }
+        packing = wanted;
+    }
+
+    private void repack(KeyPacking wanted, int capacity, boolean usesArray) {
         KeyPacking before = packing;
         long[][] keysBefore = keys;
         int groups = size;

@@ -82,7 +82,9 @@ public final class MemoryLease implements AutoCloseable {
 
     /** Releases the bytes above this size. */
     public void shrinkTo(long most) {
-        shrink(Math.max(0, bytes - most));
+        if (bytes > most) {
+            shrink(bytes - most);
+        }
     }
 
     /**

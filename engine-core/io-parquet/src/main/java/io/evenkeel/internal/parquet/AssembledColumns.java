@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +35,23 @@ final class AssembledColumns implements Closeable {
         this.components = components;
     }
 
-    /** Returns the components that it reads. */
-    IntStream components() {
-        return Arrays.stream(components);
+    /** Returns whether one of the components that it reads meets a condition. */
+    boolean hasAny(IntPredicate condition) {
+        for (int component : components) {
+            if (condition.test(component)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads the wanted components of some rows of a row group, and records a failure in their span. */
     void read(ScanBatch into, int group, RowSpan span) throws IOException {
-        int[] wanted = components().filter(into::isWanted).toArray();
-        if (wanted.length == 0 || span.size() == 0) {
+        if (span.size() == 0 || !hasAny(into::isWanted)) {
             return;
-        } else if (!Arrays.equals(wanted, opened)) {
+        }
+        int[] wanted = Arrays.stream(components).filter(into::isWanted).toArray();
+        if (!Arrays.equals(wanted, opened)) {
             close();
             List<ColumnReading> parts =
                     Arrays.stream(wanted).mapToObj(reading.parts()::get).toList();

@@ -39,6 +39,7 @@ final class GroupColumns implements Closeable {
     private final RowGroups part;
     private final PieceInput input;
     private final SeekableInputStream file;
+    private final boolean isLocal;
     private final Footer footer;
     private final ScanBatch into;
     private final ScanStatistics statistics;
@@ -79,6 +80,7 @@ final class GroupColumns implements Closeable {
         this.part = part;
         this.input = input;
         this.file = file;
+        this.isLocal = "file".equals(part.file().file().stored().place().getScheme());
         this.into = into;
         this.footer = Footer.read(part.file(), file);
         this.statistics = new ScanStatistics(footer, file);
@@ -184,7 +186,7 @@ final class GroupColumns implements Closeable {
      * pages to skip them, or load whole column chunks to assemble rows.
      */
     long detachableRows() {
-        boolean isCheap = failure == null && isLocal() && assembled.components().noneMatch(into::isWanted);
+        boolean isCheap = failure == null && isLocal && !assembled.hasAny(into::isWanted);
         return isCheap ? rows - next + later : -1;
     }
 
@@ -202,10 +204,6 @@ final class GroupColumns implements Closeable {
         next = Math.min(rows, from + count);
         return new RowRange(
                 new RowGroups(part.file(), group, group + 1, next - from, part.shape(), part.deleted()), from, next);
-    }
-
-    private boolean isLocal() {
-        return "file".equals(part.file().file().stored().place().getScheme());
     }
 
     private void skipDeleted() {
@@ -239,10 +237,15 @@ final class GroupColumns implements Closeable {
 
     /** Returns whether a wanted component can be decoded after the filter. */
     private boolean hasLazyColumns(ScanFilter filter) {
-        return assembled.components().noneMatch(filter::reads)
-                && (assembled.components().anyMatch(into::isWanted)
-                        || columns.keySet().stream()
-                                .anyMatch(component -> into.isWanted(component) && !isEager(filter, component)));
+        if (assembled.hasAny(filter::reads)) {
+            return false;
+        }
+        for (int component : columns.keySet()) {
+            if (into.isWanted(component) && !isEager(filter, component)) {
+                return true;
+            }
+        }
+        return assembled.hasAny(into::isWanted);
     }
 
     private boolean isEager(ScanFilter filter, int component) {
@@ -278,7 +281,7 @@ final class GroupColumns implements Closeable {
     }
 
     private ChunkPages newPages() {
-        return new ChunkPages(file, isLocal() ? AHEAD_BYTES : REMOTE_AHEAD_BYTES);
+        return new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES);
     }
 
     private void added(RowSpan span) {

@@ -134,9 +134,12 @@ final class ColumnKeys {
     /** Returns a reused batch of the current key type. */
     @SuppressWarnings("ReferenceEquality") // the builder keeps its type object until it widens
     private Batch gathered() {
-        if (gathered == null || gathered.rowType() != builder.rowType()) {
-            gathered = new Batch(builder.rowType());
-        }
+        return gathered != null && gathered.rowType() == builder.rowType() ? gathered : renewGathered();
+    }
+
+    /** A separate method, so that the JIT does not compile it into the code for each batch. */
+    private Batch renewGathered() {
+        gathered = new Batch(builder.rowType());
         return gathered;
     }
 

@@ -16,9 +16,11 @@ final class RowTypeMatcher {
     /** Returns whether batches of the two types have the same columns and encoding. */
     @SuppressWarnings("ReferenceEquality") // an operator's input keeps one type object for many batches
     boolean matches(RowType expected, RowType actual) {
-        if (expected == actual || (expected == lastExpected && actual == lastActual)) {
-            return true;
-        } else if (!expected.ownCodec().descriptor().equals(actual.ownCodec().descriptor())) {
+        return expected == actual || (expected == lastExpected && actual == lastActual) || compare(expected, actual);
+    }
+
+    private boolean compare(RowType expected, RowType actual) {
+        if (!expected.ownCodec().descriptor().equals(actual.ownCodec().descriptor())) {
             return false;
         }
         lastExpected = expected;

@@ -66,8 +66,7 @@ public final class RowProjection {
      */
     public boolean project(ColumnRows rows, int[] positions, int count, Batch into) {
         if (projection == null || into != target) {
-            projection = new BatchProjection(records, form, into);
-            target = into;
+            projection = projectionInto(into);
         }
         Vector[] columns = rows.columns();
         if (computed != null) {
@@ -77,5 +76,11 @@ public final class RowProjection {
         boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);
         return isTaken;
+    }
+
+    /** A separate method, so that the JIT does not compile it into the code for each batch. */
+    private BatchProjection projectionInto(Batch into) {
+        target = into;
+        return new BatchProjection(records, form, into);
     }
 }

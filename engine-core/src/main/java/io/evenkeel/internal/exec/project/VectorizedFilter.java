@@ -14,6 +14,7 @@ import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,9 @@ final class VectorizedFilter implements Prefilter.Marker {
     }
 
     private final Decision decision;
-    private final Map<Test, Kernel> kernels = new HashMap<>();
+
+    /** By identity, since the hash code of a test is too slow for every batch. Equal tests share a kernel. */
+    private final Map<Test, Kernel> kernels = new IdentityHashMap<>();
 
     /** Two buffers for each level of the decision. */
     private final List<Vector> buffers = new ArrayList<>();
@@ -45,7 +48,10 @@ final class VectorizedFilter implements Prefilter.Marker {
 
     VectorizedFilter(Decision decision) {
         this.decision = decision;
-        decision.tests().distinct().forEach(test -> kernel(test).ifPresent(kernel -> kernels.put(test, kernel)));
+        Map<Test, Optional<Kernel>> distinct = new HashMap<>();
+        decision.tests()
+                .forEach(test -> distinct.computeIfAbsent(test, VectorizedFilter::kernel)
+                        .ifPresent(kernel -> kernels.put(test, kernel)));
     }
 
     private static Optional<Kernel> kernel(Test test) {

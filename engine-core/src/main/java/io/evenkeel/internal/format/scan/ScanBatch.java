@@ -148,7 +148,10 @@ public final class ScanBatch {
     void clear() {
         List<VectorWriter> shared = new ArrayList<>();
         vectors.nextBatch(size, shared);
-        dictionaryBytes = shared.stream().mapToLong(VectorWriter::bytes).sum();
+        dictionaryBytes = 0;
+        for (VectorWriter writer : shared) {
+            dictionaryBytes += writer.bytes();
+        }
         if (!shared.isEmpty() && !reserve()) {
             Collections.max(shared, Comparator.comparingLong(VectorWriter::bytes))
                     .forget();

@@ -11,9 +11,11 @@ import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class ScanFilter {
 
     private final ScanBatch target;
     private final List<Decision> decisions;
+    private final Map<InputShape, List<Decision.Test>> testsByValue = new HashMap<>();
 
     private final BitSet componentsRead = new BitSet();
 
@@ -50,6 +53,14 @@ public final class ScanFilter {
                 .map(predicate ->
                         LambdaAnalyzer.decision(predicate, target.loops().form()))
                 .toList();
+        decisions.stream().flatMap(Decision::tests).forEach(test -> {
+            InputShape value = valueOf(test);
+            if (value != null) {
+                testsByValue
+                        .computeIfAbsent(value, unknown -> new ArrayList<>())
+                        .add(test);
+            }
+        });
         this.first = target.sibling();
         ColumnSink chain = selection;
         BitSet read = new BitSet();
@@ -76,9 +87,7 @@ public final class ScanFilter {
 
     /** Returns whether statistics about a component may rule rows out. */
     public boolean tests(ComponentWriter component) {
-        return decisions.stream()
-                .flatMap(Decision::tests)
-                .anyMatch(test -> component.form().equals(valueOf(test)));
+        return testsByValue.containsKey(component.form());
     }
 
     private static @Nullable InputShape valueOf(Decision.Test test) {
@@ -92,23 +101,24 @@ public final class ScanFilter {
 
     /** Returns false if the filters reject all rows whose components are in these ranges, without failing at any. */
     public boolean admits(Map<ComponentWriter, ValueRange> ranges) {
-        Map<InputShape, ValueRange> byForm = new HashMap<>();
-        ranges.forEach((component, range) -> byForm.put(component.form(), range));
+        Map<Decision.Test, ValueRange> byTest = new IdentityHashMap<>();
+        ranges.forEach((component, range) ->
+                testsByValue.getOrDefault(component.form(), List.of()).forEach(test -> byTest.put(test, range)));
         for (Decision decision : decisions) {
-            if (mayReach(decision, Decision.Outcome.UNKNOWN, byForm)) {
+            if (mayReach(decision, Decision.Outcome.UNKNOWN, byTest)) {
                 return true;
-            } else if (!mayReach(decision, Decision.Outcome.TRUE, byForm)) {
+            } else if (!mayReach(decision, Decision.Outcome.TRUE, byTest)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean mayReach(Decision node, Decision.Outcome outcome, Map<InputShape, ValueRange> ranges) {
+    private static boolean mayReach(Decision node, Decision.Outcome outcome, Map<Decision.Test, ValueRange> ranges) {
         if (!(node instanceof Decision.Branch branch)) {
             return node == outcome;
         }
-        ValueRange range = ranges.getOrDefault(valueOf(branch.test()), ValueRange.ANY);
+        ValueRange range = ranges.getOrDefault(branch.test(), ValueRange.ANY);
         return (range.mayGive(branch.test(), true) && mayReach(branch.ifTrue(), outcome, ranges))
                 || (range.mayGive(branch.test(), false) && mayReach(branch.ifFalse(), outcome, ranges));
     }
