@@ -260,7 +260,7 @@ final class GroupColumns implements Closeable {
         RowSpan span =
                 new RowSpan(next, selected, all.size() == 0 ? 0 : filter.select(all.size(), selected), into.size());
         for (int component : columns.keySet()) {
-            if (isEager(filter, component)) {
+            if (into.isWanted(component) && isEager(filter, component)) {
                 filter.copy(component, selected, span.size());
             }
         }
@@ -274,7 +274,7 @@ final class GroupColumns implements Closeable {
 
     private void read(ScanBatch batch, RowSpan span, IntPredicate isIncluded) {
         columns.forEach((component, column) -> {
-            if (span.size() > 0 && isIncluded.test(component) && column.isRead(batch.column(component))) {
+            if (span.size() > 0 && column.isRead(batch.column(component)) && isIncluded.test(component)) {
                 column.read(batch.column(component), span, List.of(), this::newPages);
             }
         });

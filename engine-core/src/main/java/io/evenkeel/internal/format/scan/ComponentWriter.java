@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComponentWriter {
 
     private final ScanLayout layout;
+    private final BitSet columns;
     private final VectorWriter[] writers;
     private final List<ComponentWriter> properties;
     private final @Nullable ListWriter list;
@@ -43,6 +44,7 @@ public final class ComponentWriter {
         RowForm form = layout.form();
         RowForm present = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
         this.layout = layout;
+        this.columns = layout.form().columns();
         this.writers = writers;
         this.properties = layout.properties().stream()
                 .map(part -> new ComponentWriter(part, writers))
@@ -80,7 +82,9 @@ public final class ComponentWriter {
 
     /** Starts the next batch in the child vectors of all lists. */
     void nextBatch(List<VectorWriter> shared) {
-        properties.forEach(property -> property.nextBatch(shared));
+        for (int i = 0; i < properties.size(); i++) {
+            properties.get(i).nextBatch(shared);
+        }
         if (list != null) {
             list.nextBatch(shared);
         }
@@ -93,7 +97,6 @@ public final class ComponentWriter {
 
     /** Marks the components that have one of the columns that are read, or all for null, and adds their columns to a set. */
     void readFor(@Nullable BitSet read, BitSet written) {
-        BitSet columns = layout.form().columns();
         isWanted = read == null || read.intersects(columns);
         properties.forEach(property -> property.readFor(read, written));
         if (list != null) {
@@ -220,7 +223,6 @@ public final class ComponentWriter {
         for (int i = 0; i < properties.size(); i++) {
             properties.get(i).copy(source.properties.get(i), positions, count, at, buffer);
         }
-        BitSet columns = form().columns();
         for (int column = isNested() ? columns.length() - 1 : columns.nextSetBit(0);
                 column >= 0;
                 column = columns.nextSetBit(column + 1)) {
