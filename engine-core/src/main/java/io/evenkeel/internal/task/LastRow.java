@@ -7,6 +7,7 @@ import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowText;
@@ -207,6 +208,11 @@ final class LastRow {
         @Override
         public List<SerializablePredicate<Object>> leadingFilters() {
             return rules.eliminatesCalls() ? sink.leadingFilters() : List.of();
+        }
+
+        @Override
+        public @Nullable DynamicFilter dynamicFilter() {
+            return rules.eliminatesCalls() ? sink.dynamicFilter() : null;
         }
     }
 }

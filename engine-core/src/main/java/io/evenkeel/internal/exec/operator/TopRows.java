@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The heap of a {@link TopOperator}. Of a batch it creates only the keys, and the few rows that enter the heap (late
- * materialisation). Confined to the task's thread.
+ * materialisation). Its bound lets a scan decode the other columns only for those rows. Confined to the task's thread.
  */
 @SuppressWarnings("NullAway") // keys may be null
 final class TopRows implements ColumnSink {
@@ -61,6 +62,11 @@ final class TopRows implements ColumnSink {
             }
         });
         return rows.size();
+    }
+
+    @Override
+    public DynamicFilter dynamicFilter() {
+        return DynamicFilter.ofPairs(this::enters);
     }
 
     private void offer(ColumnRows rows, PairProjection columns, int position) throws Exception {

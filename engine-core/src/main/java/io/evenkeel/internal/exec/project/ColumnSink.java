@@ -44,4 +44,9 @@ public interface ColumnSink extends Sink<Object> {
     default List<SerializablePredicate<Object>> leadingFilters() {
         return List.of();
     }
+
+    /** Returns the condition that it applies next after the {@link #leadingFilters}; null if there is none. */
+    default @Nullable DynamicFilter dynamicFilter() {
+        return null;
+    }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 public record PairProjection(RowFilter filter, RowProjection key, RowProjection value) {
 
     @SuppressWarnings("NullAway") // keys may be null
-    private static final SerializableFunction<Object, Object> KEY = pair -> ((Pair<?, ?>) pair).key();
+    static final SerializableFunction<Object, Object> KEY = pair -> ((Pair<?, ?>) pair).key();
 
     @SuppressWarnings("NullAway") // values may be null
     private static final SerializableFunction<Object, Object> VALUE = pair -> ((Pair<?, ?>) pair).value();

@@ -137,6 +137,12 @@ public abstract sealed class StepSink implements ColumnSink {
         public boolean accept(Object row) throws Exception {
             return next.accept(function.apply(row));
         }
+
+        @Override
+        public @Nullable DynamicFilter dynamicFilter() {
+            DynamicFilter filter = next.leadingFilters().isEmpty() ? next.dynamicFilter() : null;
+            return filter == null ? null : filter.before(function);
+        }
     }
 
     /** Passes on the rows that satisfy a predicate. */
@@ -153,6 +159,11 @@ public abstract sealed class StepSink implements ColumnSink {
         @Override
         public boolean accept(Object row) throws Exception {
             return !condition.test(row) || next.accept(row);
+        }
+
+        @Override
+        public @Nullable DynamicFilter dynamicFilter() {
+            return next.dynamicFilter();
         }
     }
 }

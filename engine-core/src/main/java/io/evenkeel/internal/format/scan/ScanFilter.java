@@ -2,10 +2,11 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.RowFilter;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
@@ -18,10 +19,11 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pure filters that directly follow a scan. They tell a reader which ranges of rows it may skip by their statistics, and for which
+ * The pure filters that directly follow a scan, and a dynamic one after them. They tell a reader which ranges of rows it may skip by their statistics, and for which
  * rows it must decode the columns that they do not read. The pipeline still applies them to the rows that remain. Confined to the
  * task's thread.
  */
@@ -40,13 +42,13 @@ public final class ScanFilter {
     /** Holds the components that are decoded first. */
     private final ScanBatch first;
 
-    private final Selection selection = new Selection();
+    private final Selection selection;
     private final ColumnSink filters;
     private final Vector picked = new Vector();
     private int pause;
     private int nextPause = FIRST_PAUSE;
 
-    ScanFilter(ScanBatch target, List<SerializablePredicate<Object>> predicates) {
+    ScanFilter(ScanBatch target, List<SerializablePredicate<Object>> predicates, @Nullable DynamicFilter dynamic) {
         ComponentReads reads = target.loops().reads();
         this.target = target;
         this.decisions = predicates.stream()
@@ -62,8 +64,9 @@ public final class ScanFilter {
             }
         });
         this.first = target.sibling();
+        this.selection = new Selection(dynamic);
         ColumnSink chain = selection;
-        BitSet read = new BitSet();
+        BitSet read = dynamic == null ? new BitSet() : reads.components(dynamic.key());
         for (int i = predicates.size() - 1; i >= 0; i--) {
             chain = new StepSink.Filtering(predicates.get(i), chain);
             read = ComponentReads.union(read, reads.components(predicates.get(i)));
@@ -79,10 +82,13 @@ public final class ScanFilter {
 
     /** Returns the filter of a sink, or null if it does not start with a pure one. */
     static @Nullable ScanFilter of(ScanBatch target, ColumnSink sink) {
-        List<SerializablePredicate<Object>> pure = sink.leadingFilters().stream()
-                .takeWhile(target.loops().reads()::isPure)
-                .toList();
-        return pure.isEmpty() ? null : new ScanFilter(target, pure);
+        ComponentReads reads = target.loops().reads();
+        List<SerializablePredicate<Object>> leading = sink.leadingFilters();
+        List<SerializablePredicate<Object>> pure =
+                leading.stream().takeWhile(reads::isPure).toList();
+        DynamicFilter next = pure.size() == leading.size() ? sink.dynamicFilter() : null;
+        DynamicFilter dynamic = next != null && reads.isPure(next.key()) ? next : null;
+        return pure.isEmpty() && dynamic == null ? null : new ScanFilter(target, pure, dynamic);
     }
 
     /** Returns whether statistics about a component may rule rows out. */
@@ -170,15 +176,36 @@ public final class ScanFilter {
         private int size;
         private @Nullable ColumnRows planned;
         private @Nullable RowFilter filter;
+        private final @Nullable DynamicFilter dynamic;
+        private @Nullable RowProjection key;
+
+        Selection(@Nullable DynamicFilter dynamic) {
+            this.dynamic = dynamic;
+        }
 
         @Override
-        public int acceptAll(ColumnRows rows) throws FailedRowException {
+        public int acceptAll(ColumnRows rows) throws Exception {
             if (!rows.isLike(planned)) {
                 planned = rows;
                 filter = RowFilter.of(rows).orElse(null);
+                key = dynamic == null
+                        ? null
+                        : RowProjection.of(rows, dynamic.key()).orElse(null);
             }
             size = filter == null ? -1 : filter.find(rows, 0, rows.size(), positions);
+            if (size > 0 && dynamic != null && key != null) {
+                size = keepAdmitted(rows, key, dynamic.admits());
+            }
             return rows.size();
+        }
+
+        private int keepAdmitted(ColumnRows rows, RowProjection keys, Predicate<Object> admits) throws Exception {
+            int kept = 0;
+            for (int i = 0; i < size; i++) {
+                positions[kept] = positions[i];
+                kept += admits.test(keys.make(rows, positions[i])) ? 1 : 0;
+            }
+            return kept;
         }
 
         @Override

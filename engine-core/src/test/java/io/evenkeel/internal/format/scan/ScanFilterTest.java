@@ -94,8 +94,8 @@ class ScanFilterTest {
     @SuppressWarnings("unchecked") // the rows are sales
     private static int ruledOut(SerializablePredicate<Sale> predicate, SplittableRandom random) {
         ScanBatch batch = ScanBatch.of(Sale.class).orElseThrow();
-        ScanFilter filter =
-                new ScanFilter(batch, List.of((SerializablePredicate<Object>) (SerializablePredicate<?>) predicate));
+        ScanFilter filter = new ScanFilter(
+                batch, List.of((SerializablePredicate<Object>) (SerializablePredicate<?>) predicate), null);
         int ruledOut = 0;
         for (int i = 0; i < 300; i++) {
             List<Sale> sales = Stream.generate(() -> sale(random))
