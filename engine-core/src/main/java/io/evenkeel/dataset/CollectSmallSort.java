@@ -13,8 +13,10 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.lang.ref.Reference;
@@ -24,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers {@code collect()} on a small sort from the job that samples its keys. That job reads every row anyway, so a task
+ * Answers {@code collect()} on a small sort of shuffled rows, such as an aggregation's, from the job that samples its keys. That job reads every row anyway, so a task
  * that finds only few returns them beside its sample. If all tasks do, the driver sorts the rows and no shuffle follows.
  * The range bounds are chosen in either case. Stateless.
  */
@@ -64,8 +66,15 @@ final class CollectSmallSort {
                         && reduce.operator().equals(ReduceOperator.Sort.inOrder(range.order()))
                         && range.partitions() > 1
                         && range.bounds().get() == null
+                        && readsOnlyShuffles(reduce.exchanges().get(0).input())
                 ? Optional.of(reduce.exchanges().get(0))
                 : Optional.empty();
+    }
+
+    /** Later actions sort the rows again, and must not depend on a source that may have changed or gone by then. */
+    private static boolean readsOnlyShuffles(PlanNode rows) {
+        return PlanOrder.of(rows, node -> node instanceof ExchangeNode ? List.of() : node.inputs()).stream()
+                .noneMatch(SourceNode.class::isInstance);
     }
 
     @SuppressWarnings("unchecked") // the answers are as the action wrote them

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
-import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.record.Pair;
@@ -59,9 +58,13 @@ final class CollectSmallSortTest {
                 Random random = new Random(seed);
                 List<Sale> sales = new ArrayList<>();
                 for (int id = random.nextInt(1 << (1 + random.nextInt(15))); id >= 0; id--) {
-                    sales.add(new Sale(id, random.nextInt(9) == 0 ? null : "s" + random.nextInt(5), random.nextInt(9)));
+                    sales.add(
+                            0,
+                            new Sale(id, random.nextInt(9) == 0 ? null : "s" + random.nextInt(5), random.nextInt(9)));
                 }
-                Dataset<Sale> rows = random.nextBoolean() ? cluster.session().of(sales) : csv(cluster.session(), sales);
+                Dataset<Sale> rows = cluster.session().of(sales).sortBy(Sale::id);
+                assertThat(rows.count()).isEqualTo(sales.size());
+                cluster.forgetEvents();
                 int limit = random.nextBoolean() ? 9 : 1;
                 Dataset<Sale> sorted = (limit == 9 ? rows : rows.filter(sale -> sale.cents() < limit))
                         .orderBy(Ordering.ascending(Sale::shop).nullsLast(), Ordering.descending(Sale::cents));
@@ -79,12 +82,18 @@ final class CollectSmallSortTest {
         assertThat(Seeds.isReplay() || jobCounts.size() == 2).as("both paths").isTrue();
     }
 
-    private Dataset<Sale> csv(EngineSession session, List<Sale> sales) throws IOException {
-        List<String> lines = new ArrayList<>(List.of("id,shop,cents"));
-        sales.forEach(
-                sale -> lines.add(sale.id() + "," + (sale.shop() == null ? "" : sale.shop()) + "," + sale.cents()));
-        Path file = Files.write(Files.createTempFile(directory, "sales", ".csv"), lines);
-        return session.csv(file.toString()).records(Sale.class);
+    @Test
+    void laterActionsDoNotNeedTheSource() throws IOException {
+        Path file = Files.write(directory.resolve("lines.txt"), List.of("b", "a", "c"));
+        try (TestCluster cluster = cluster()) {
+            Dataset<String> lines = cluster.session().textFile(file.toString());
+            List<Dataset<String>> sorts =
+                    List.of(lines.sortBy(line -> line), lines.distinct().sortBy(line -> line));
+            sorts.forEach(sorted -> assertThat(sorted.collect()).containsExactly("a", "b", "c"));
+            assertThat(jobs(cluster)).containsExactly("sample", "collect", "sample");
+            Files.delete(file);
+            sorts.forEach(sorted -> assertThat(sorted.collect()).containsExactly("a", "b", "c"));
+        }
     }
 
     @Test
@@ -108,6 +117,7 @@ final class CollectSmallSortTest {
         try (TestCluster cluster = cluster()) {
             List<String> sorted = cluster.session()
                     .range(0, 40)
+                    .distinct()
                     .map(n -> "x".repeat(100_000 - n.intValue()))
                     .sortBy(String::length)
                     .collect();
@@ -122,6 +132,7 @@ final class CollectSmallSortTest {
                 TestCluster.of(1, 2, directory, EXCLUDED, "", "evenkeel.driver.maxResultSize", "100k")) {
             List<Long> sorted = cluster.session()
                     .range(1_000, 2_000)
+                    .distinct()
                     .sortBy(n -> "k".repeat(200) + n)
                     .collect();
             assertThat(sorted).isEqualTo(LongStream.range(1_000, 2_000).boxed().toList());
@@ -133,7 +144,7 @@ final class CollectSmallSortTest {
     void laterActionsSeeTheSameRowsOfAnImpureInput() {
         try (TestCluster cluster = cluster()) {
             LongAccumulator calls = cluster.session().longAccumulator("calls");
-            Dataset<Long> shuffled = cluster.session().range(0, 100).sortBy(n -> {
+            Dataset<Long> shuffled = cluster.session().range(0, 100).distinct().sortBy(n -> {
                 calls.add(1L);
                 return Math.random();
             });
@@ -147,7 +158,7 @@ final class CollectSmallSortTest {
     @Test
     void namesKeysThatCannotBeCompared() {
         try (TestCluster cluster = cluster()) {
-            Dataset<Long> sorted = cluster.session().range(0, 9).orderBy((a, b) -> {
+            Dataset<Long> sorted = cluster.session().range(0, 9).distinct().orderBy((a, b) -> {
                 throw new IllegalStateException("no order");
             });
             assertThatThrownBy(sorted::collect)
