@@ -91,10 +91,10 @@ final class Actions {
             rows.forEachRemaining(row -> {
                 if (kept.size() < most) {
                     budget.allocate(MIN_KEPT_ROW_BYTES + Math.max(0, ObjectSizes.flat(row)));
-                    kept.add(boxed(ValueCopier.copy(lasting(row))));
+                    kept.add(boxed(ValueCopier.retained(row)));
                 } else if (most > 0 && order.compare(row, kept.element()[0]) < 0) {
                     kept.remove();
-                    kept.add(boxed(ValueCopier.copy(lasting(row))));
+                    kept.add(boxed(ValueCopier.retained(row)));
                 }
                 return true;
             });

@@ -4,7 +4,6 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.RowDraws;
 import io.evenkeel.internal.exec.operator.RowOffsets;
-import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
@@ -39,7 +38,7 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
                 if (first.size() == rows) {
                     first.remove();
                 }
-                first.add(new Pair<>(time, lasting(row)));
+                first.add(new Pair<>(time, ValueCopier.retained(row)));
                 if (!withReplacement) {
                     break;
                 }
@@ -54,10 +53,5 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
     /** Returns an exponentially distributed interval between arrivals, with mean 1. */
     private static double interval(double number) {
         return -Math.log1p(-number);
-    }
-
-    @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
-    private static <T> T lasting(T row) {
-        return (T) ValueCopier.copy(DetachedRows.detach(row));
     }
 }

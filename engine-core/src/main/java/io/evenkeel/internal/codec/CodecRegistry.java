@@ -2,6 +2,7 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.record.Row;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -356,6 +357,8 @@ public final class CodecRegistry {
         }
         if (type.isArray()) {
             return forArray(type);
+        } else if (Detachable.class.isAssignableFrom(type)) {
+            return tagged;
         }
         String collection = JdkCollections.descriptor(type);
         return collection == null ? fallback : fromDescriptor(collection);

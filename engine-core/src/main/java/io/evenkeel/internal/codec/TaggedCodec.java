@@ -2,10 +2,12 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.Detachable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec that takes every value, also null: a reference to the codec of the value's class, then the value. Immutable.
+ * The codec that takes every value, also null: a reference to the codec of the value's class, then the value.
+ * The values of a group are written as a list. Immutable.
  *
  * <p>Never canonical: it also takes values whose own codecs are not, and what it took can't be told from its descriptor.
  *
@@ -68,6 +70,9 @@ final class TaggedCodec implements Codec<Object> {
     public void write(@Nullable Object value, ByteWriter out) {
         if (value == null) {
             out.writeByte(NULL);
+            return;
+        } else if (value instanceof Detachable group) {
+            write(group.detached(), out);
             return;
         }
         Codec<Object> codec = registry.forInstance(value);

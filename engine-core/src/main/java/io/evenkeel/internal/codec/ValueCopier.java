@@ -1,5 +1,7 @@
 package io.evenkeel.internal.codec;
 
+import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -41,6 +43,8 @@ public final class ValueCopier {
     /** Whether {@code readResolve} has run on an object that is part of the copy, and may have modified it. */
     private boolean isTainted;
 
+    private boolean detachesGroups;
+
     private ValueCopier(Consumer<Object> uncopied, boolean findsSingletons) {
         this.uncopied = uncopied;
         this.findsSingletons = findsSingletons;
@@ -58,6 +62,18 @@ public final class ValueCopier {
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
             default -> (T) new ValueCopier(object -> {}, true).copyRoot(strategy, value);
         };
+    }
+
+    /** Works like {@link #copy(Object)} for a row that is kept: the values of a group, at any depth, become a list. */
+    @SuppressWarnings("unchecked") // a copy is of the row's type, as users see it
+    public static <T extends @Nullable Object> T retained(T row) {
+        Object value = DetachedRows.detach(row);
+        if (value == null || isScalar(value)) {
+            return (T) value;
+        }
+        ValueCopier copier = new ValueCopier(object -> {}, true);
+        copier.detachesGroups = true;
+        return (T) copier.copyRoot(CopyStrategy.of(value.getClass()), value);
     }
 
     /** Copies a value, and reports once each object in it that may change but can't be copied. */
@@ -89,6 +105,7 @@ public final class ValueCopier {
             return copy;
         }
         ValueCopier second = new ValueCopier(object -> {}, false);
+        second.detachesGroups = detachesGroups;
         copies.forEach((original, result) -> {
             if (original == result) {
                 second.remember(original, original);
@@ -100,6 +117,8 @@ public final class ValueCopier {
     private @Nullable Object copyPart(@Nullable Object value) {
         if (value == null || isScalar(value)) {
             return value;
+        } else if (detachesGroups && value instanceof Detachable group) {
+            return copyPart(group.detached());
         }
         CopyStrategy strategy = CopyStrategy.of(value.getClass());
         Object known = strategy.kind() == CopyStrategy.Kind.SHARED ? value : copies.get(value);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
@@ -83,7 +84,7 @@ public final class KeyReservoir {
     }
 
     private void take(Object row) throws Exception {
-        Object drawn = key.apply(row);
+        Object drawn = ValueCopier.retained(key.apply(row));
         rows++;
         if (keys.size() < size) {
             keys.add(drawn);

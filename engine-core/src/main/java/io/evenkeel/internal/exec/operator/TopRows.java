@@ -5,7 +5,6 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
-import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
 import java.util.List;
@@ -85,12 +84,12 @@ final class TopRows implements ColumnSink {
                 || order.compare(candidate, best.element().pair().key()) < 0;
     }
 
-    @SuppressWarnings("unchecked") // a detached pair is a pair
+    @SuppressWarnings("unchecked") // the rows are pairs
     private void add(Object pair) {
         if (best.size() == count) {
             best.remove();
         }
-        best.add(new Entry(ValueCopier.copy((Pair<Object, Object>) DetachedRows.detach(pair)), entered++));
+        best.add(new Entry(ValueCopier.retained((Pair<Object, Object>) pair), entered++));
     }
 
     /** Returns the best pairs in their order. */
