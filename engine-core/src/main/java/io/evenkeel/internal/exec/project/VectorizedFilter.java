@@ -39,7 +39,7 @@ final class VectorizedFilter implements Prefilter.Marker {
     private final Decision decision;
 
     /** By identity, since the hash code of a test is too slow for every batch. Equal tests share a kernel. */
-    private final Map<Test, Kernel> kernels = new IdentityHashMap<>();
+    private final IdentityHashMap<Test, Kernel> kernels = new IdentityHashMap<>();
 
     /** Two buffers for each level of the decision. */
     private final List<Vector> buffers = new ArrayList<>();

@@ -107,7 +107,7 @@ public final class ScanFilter {
 
     /** Returns false if the filters reject all rows whose components are in these ranges, without failing at any. */
     public boolean admits(Map<ComponentWriter, ValueRange> ranges) {
-        Map<Decision.Test, ValueRange> byTest = new IdentityHashMap<>();
+        IdentityHashMap<Decision.Test, ValueRange> byTest = new IdentityHashMap<>();
         ranges.forEach((component, range) ->
                 testsByValue.getOrDefault(component.form(), List.of()).forEach(test -> byTest.put(test, range)));
         for (Decision decision : decisions) {
@@ -120,7 +120,8 @@ public final class ScanFilter {
         return true;
     }
 
-    private static boolean mayReach(Decision node, Decision.Outcome outcome, Map<Decision.Test, ValueRange> ranges) {
+    private static boolean mayReach(
+            Decision node, Decision.Outcome outcome, IdentityHashMap<Decision.Test, ValueRange> ranges) {
         if (!(node instanceof Decision.Branch branch)) {
             return node == outcome;
         }
