@@ -17,7 +17,6 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
-import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
@@ -108,7 +107,7 @@ final class CollectSmallSort {
         return new BuiltInAction<>((rows, context) -> {
             ResultWriter<Object> pairs = new ResultWriter<>(context.codecs(), driver);
             RangeBounds.KeySample sample = RangeBounds.sample(rows, context, key, size, row -> {
-                pairs.add(DetachedRows.detach(new Pair<>(key.apply(row), value.apply(row))));
+                pairs.add(new Pair<>(key.apply(row), value.apply(row)));
                 return pairs.size() < maxRows && pairs.bytes() < maxBytes;
             });
             ResultWriter<Object> answer =

@@ -71,7 +71,7 @@ final class RangeBounds {
         return (int) Math.max(MIN_SAMPLES_PER_PARTITION, Math.min(MAX_SAMPLES_PER_PARTITION, wanted));
     }
 
-    /** @param observer also receives every row until it returns false */
+    /** Samples a partition. The observer also receives every row until it returns false. */
     static KeySample sample(
             Records<Object> rows,
             TaskContext context,

@@ -65,7 +65,7 @@ public final class ValueCopier {
     }
 
     /** Works like {@link #copy(Object)} for a row that is kept: the values of a group, at any depth, become a list. */
-    @SuppressWarnings("unchecked") // a copy is of the row's type, as users see it
+    @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     public static <T extends @Nullable Object> T retained(T row) {
         Object value = DetachedRows.detach(row);
         if (value == null || isScalar(value)) {

@@ -43,7 +43,7 @@ public final class KeyReservoir {
         this.random = random;
     }
 
-    /** @param firstRows also receives every row, with all of its columns, until it returns false */
+    /** Reads all rows. {@code firstRows} also receives each, with all of its columns, until it returns false. */
     public void sample(Records<Object> sampled, @Nullable Sink<Object> firstRows) throws Exception {
         observer = firstRows;
         if (sampled.forEachRemaining(new Columns())) {
