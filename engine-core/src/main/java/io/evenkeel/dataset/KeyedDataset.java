@@ -404,7 +404,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /**
      * Returns one pair per key with all its values. The values are streamed from memory or disk, and can be iterated
-     * repeatedly until the next key. To cache them inside a row of your own class, copy them to a list. For an aggregation
+     * repeatedly until the next key. Copy them to a list before you put them into an object of your own. For an aggregation
      * prefer {@link #reduceByKey}, which shuffles far less data.
      */
     public KeyedDataset<K, Iterable<V>> groupByKey() {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bound of a top-n filters a scan, unless a function in between could tell. */
+@SuppressWarnings("NullAway") // a sort field may be null
 final class TopNScansTest {
 
     private static final int ROWS = 250_000;

@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.KryoSerializable;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.util.MapReferenceResolver;
+import io.evenkeel.internal.record.Detachable;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -98,6 +99,9 @@ final class LosslessKryo extends EngineKryo {
     @SuppressWarnings("rawtypes") // as Kryo declares it
     public Serializer getDefaultSerializer(Class raw) {
         Class<?> type = raw;
+        if (Detachable.class.isAssignableFrom(type)) {
+            throw new RejectedException("it holds the values of a group; copy them to a list, or make it a record");
+        }
         if (type.isArray()
                 || type.isPrimitive()
                 || Enum.class.isAssignableFrom(type)

@@ -79,7 +79,7 @@ class AggregationInput implements ColumnSink {
     @Override
     @SuppressWarnings("NullAway") // rows and values may be null
     public boolean accept(Object row) throws Exception {
-        Object key = keyOf.apply(row);
+        Object key = DetachedRows.detach(keyOf.apply(row));
         Object value = DetachedRows.detach(valueOf.apply(row));
         if (checksum != null) {
             checksum.add(key, value);

@@ -62,7 +62,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
 
     @Override
     public boolean accept(Object row) throws Exception {
-        Object key = keyFunction.apply(row);
+        Object key = DetachedRows.detach(keyFunction.apply(row));
         if (projection != null
                 && valueFunction instanceof SomeComponents some
                 && ++rowsAfterColumns <= Batch.MAX_ROWS) {

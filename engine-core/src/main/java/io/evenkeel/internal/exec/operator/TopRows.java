@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
+import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +40,7 @@ final class TopRows implements ColumnSink {
 
     @Override
     public boolean accept(Object pair) {
-        if (enters(((Pair<?, ?>) pair).key())) {
+        if (enters(DetachedRows.detach(((Pair<?, ?>) pair).key()))) {
             add(pair);
         }
         return true;

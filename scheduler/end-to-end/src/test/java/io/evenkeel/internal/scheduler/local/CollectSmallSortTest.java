@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The driver sorts few rows as the shuffle would, and leaves many to it. */
+@SuppressWarnings("NullAway") // a sort field may be null
 final class CollectSmallSortTest {
 
     private static final String EXCLUDED = "evenkeel.optimizer.excludedRules";
@@ -159,7 +160,7 @@ final class CollectSmallSortTest {
     void namesKeysThatCannotBeCompared() {
         try (TestCluster cluster = cluster()) {
             Dataset<Long> sorted = cluster.session().range(0, 9).distinct().orderBy((a, b) -> {
-                throw new IllegalStateException("no order");
+                throw new IllegalStateException("no order of " + a + " and " + b);
             });
             assertThatThrownBy(sorted::collect)
                     .isInstanceOf(EngineException.class)

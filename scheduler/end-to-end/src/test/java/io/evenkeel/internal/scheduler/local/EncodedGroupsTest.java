@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.record.Pair;
+import io.evenkeel.sort.Ordering;
 import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +25,31 @@ final class EncodedGroupsTest {
     private Path directory;
 
     record Basket(long id, Iterable<Long> items) {}
+
+    /** Not a record, so Kryo encodes it. */
+    static final class Holder {
+        final Iterable<Long> items;
+
+        Holder(Iterable<Long> items) {
+            this.items = items;
+        }
+    }
+
+    @Test
+    void aGroupIsAKeyAsItsListIs() {
+        try (TestCluster cluster = TestCluster.of(1, 1, directory)) {
+            Dataset<Iterable<Long>> groups =
+                    cluster.session().range(0, 90).groupBy(n -> n % 30).map(Pair::value);
+            List<List<Long>> lists = LongStream.range(0, 30)
+                    .mapToObj(n -> List.of(n, n + 30, n + 60))
+                    .toList();
+            Dataset<Iterable<Long>> sorted = groups.orderBy(Ordering.ascending(group -> group));
+            assertThat(sorted.collect()).isEqualTo(lists);
+            assertThat(sorted.limit(2).collect()).isEqualTo(lists.subList(0, 2));
+            assertThat(groups.union(groups).distinct().collect()).containsExactlyInAnyOrderElementsOf(lists);
+            assertThatThrownBy(groups.map(Holder::new)::collect).hasMessageContaining("copy them to a list");
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "CollectSmallSort"})
