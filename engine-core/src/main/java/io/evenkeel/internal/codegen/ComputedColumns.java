@@ -47,7 +47,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                     .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type))) {
                 return Optional.empty();
             }
-            addPrimitives(records.form(), used);
+            addUnboxed(records.form(), used);
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
                     Template.class,
@@ -56,7 +56,18 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
         });
     }
 
-    /** Adds the columns that a function may unbox although it only passes them on. */
+    /** Adds the columns that a function may unbox although it only passes them on. An unread primitive field is just 0. */
+    private static void addUnboxed(RowForm form, BitSet columns) {
+        for (int i = 0; form instanceof Struct row && i < row.parts().size(); i++) {
+            if (!row.shape().fields().get(i).getType().isPrimitive()) {
+                addPrimitives(row.parts().get(i), columns);
+            }
+        }
+        if (!(form instanceof Struct)) {
+            addPrimitives(form, columns);
+        }
+    }
+
     private static void addPrimitives(RowForm form, BitSet columns) {
         if (form instanceof Column column && column.type().isPrimitive()) {
             columns.set(column.number());
