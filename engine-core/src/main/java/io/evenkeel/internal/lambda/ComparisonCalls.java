@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Models the JDK methods that create constants or compare a part of the row with one, on a {@link PredicatePath}. Confined to one thread. */
+/** Models the JDK methods that create constants or compare a part of the row with one or with another part, on a {@link PredicatePath}. Confined to one thread. */
 final class ComparisonCalls {
 
     /** The classes whose {@code compareTo} is the order of their values in files. */
     private static final Set<Class<?>> ORDERED =
             Set.of(LocalDate.class, LocalDateTime.class, Instant.class, BigDecimal.class, String.class);
+
+    private static final Set<Class<?>> TIMES = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
 
     private static final Set<String> FACTORIES =
             Set.of("of", "parse", "valueOf", "ofEpochDay", "ofEpochSecond", "ofEpochMilli");
@@ -63,7 +65,8 @@ final class ComparisonCalls {
             return create(method, arguments);
         } else if (arguments.size() == 2
                 && (isStatic ? owner == Objects.class && name.equals("equals") : ORDERED.contains(owner))) {
-            return binary(name, arguments.get(0), arguments.get(1));
+            Value related = relate(name, arguments.get(0), arguments.get(1));
+            return related != null ? related : binary(name, arguments.get(0), arguments.get(1));
         } else if (isStatic || arguments.size() != 1 || !ClassFiles.isJdk(owner) || !JdkCalls.isImmutable(owner)) {
             return null;
         } else if (owner == String.class && name.equals("isEmpty")) {
@@ -98,6 +101,23 @@ final class ComparisonCalls {
             return captured.type() == String.class ? captured.object() : null;
         }
         return value instanceof Constant constant ? constant.number() : null;
+    }
+
+    /** Interprets a call that compares two dates or timestamps of the row, neither of which is null. */
+    private @Nullable Value relate(String name, Value left, Value right) {
+        InputShape value = path.shapeOf(left);
+        InputShape other = path.shapeOf(right);
+        IntPredicate condition = COMPARISONS.get(name);
+        if (value == null
+                || other == null
+                || condition == null
+                || value.valueType() != other.valueType()
+                || !TIMES.contains(value.valueType())
+                || path.findings.isNullable(left)
+                || path.findings.isNullable(right)) {
+            return null;
+        }
+        return truth(path.holds(new Decision.Related(value, other, Decision.sides(condition))));
     }
 
     /** Interprets a call that relates a part of the row to a constant of its class. */

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,11 @@ public sealed interface Decision {
 
     /** The value is NaN. */
     int UNORDERED = 8;
+
+    /** Returns the sides on which a value lies if the sign of its difference satisfies a condition. */
+    static int sides(IntPredicate condition) {
+        return (condition.test(-1) ? BELOW : 0) | (condition.test(0) ? EQUAL : 0) | (condition.test(1) ? ABOVE : 0);
+    }
 
     /** Returns all tests in the tree. */
     default Stream<Test> tests() {
@@ -55,6 +61,9 @@ public sealed interface Decision {
      * @param constant a {@code Long} for integers, a {@code Double} for floating-point numbers, and otherwise of the value's class
      */
     record Compared(InputShape value, Comparable<?> constant, int sides) implements Test {}
+
+    /** Whether a date or timestamp of the row lies on one of some sides of another one of its class. */
+    record Related(InputShape value, InputShape other, int sides) implements Test {}
 
     /** Whether a string matches a constant, which has no unpaired surrogates. */
     record Matches(InputShape value, Match match, String constant) implements Test {}

@@ -182,10 +182,8 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         /** Returns the test whether the integer satisfies a condition on its sign. */
         Decision.Compared test(IntPredicate holds) {
-            int sides = (holds.test(-sign) ? Decision.BELOW : 0)
-                    | (holds.test(0) ? Decision.EQUAL : 0)
-                    | (holds.test(sign) ? Decision.ABOVE : 0)
-                    | (holds.test(unordered) ? Decision.UNORDERED : 0);
+            int sides =
+                    Decision.sides(side -> holds.test(side * sign)) | (holds.test(unordered) ? Decision.UNORDERED : 0);
             return new Decision.Compared(part, constant, sides);
         }
     }

@@ -9,18 +9,20 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.VectorizedFilter.Kernel;
 import io.evenkeel.internal.lambda.Decision.Compared;
+import io.evenkeel.internal.lambda.Decision.Related;
 import io.evenkeel.internal.vector.Vector;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Compares the words of numbers, dates, timestamps and decimals with a constant. Every comparison becomes the test whether a word
+ * Compares the words of numbers, dates, timestamps and decimals with a constant, and times with each other. A comparison with a constant becomes the test whether a word
  * lies in an interval, so that one loop serves all types. The result for a null is undefined. Stateless.
  */
 final class ComparisonKernels {
@@ -36,7 +38,7 @@ final class ComparisonKernels {
 
     /** Returns the kernel of a comparison; empty if its value is not stored in words that are ordered like it. */
     static Optional<Kernel> of(Compared test) {
-        Object value = test.value() instanceof RowForm.OrNull nullable ? nullable.form() : test.value();
+        Object value = withoutNull(test.value());
         Object constant = test.constant();
         if (value instanceof RowForm.Column column) {
             if (INTEGERS.contains(column.type()) && constant instanceof Long integer) {
@@ -52,6 +54,43 @@ final class ComparisonKernels {
             }
         }
         return Optional.empty();
+    }
+
+    /** Does the same for a comparison of two columns. */
+    static Optional<Kernel> of(Related test) {
+        if (!(withoutNull(test.value()) instanceof RowForm.Logical left
+                && withoutNull(test.other()) instanceof RowForm.Logical right
+                && left.type() == right.type()
+                && TIMES.contains(left.valueType()))) {
+            return Optional.empty();
+        }
+        return Optional.of((columns, count, into) -> {
+            Arrays.fill(into, 0, count, 0);
+            addSigns(columns[left.first()].words(count), columns[right.first()].words(count), 2, count, into);
+            if (left.second() >= 0) {
+                addSigns(columns[left.second()].words(count), columns[right.second()].words(count), 1, count, into);
+            }
+            toSides(test.sides(), count, into);
+            return true;
+        });
+    }
+
+    private static Object withoutNull(Object form) {
+        return form instanceof RowForm.OrNull nullable ? nullable.form() : form;
+    }
+
+    /** The words of times are far from the limits of a long, so their difference does not overflow. */
+    private static void addSigns(long[] left, long[] right, int weight, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] += (long) weight * Long.signum(left[row] - right[row]);
+        }
+    }
+
+    /** Replaces each difference by whether it is on one of the sides, which are ascending bits. */
+    private static void toSides(int sides, int count, long[] differences) {
+        for (int row = 0; row < count; row++) {
+            differences[row] = (sides >>> (Long.signum(differences[row]) + 1)) & 1;
+        }
     }
 
     private static Kernel ofIntegers(int column, long constant, int sides) {

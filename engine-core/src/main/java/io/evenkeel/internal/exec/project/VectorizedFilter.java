@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.Decision.IsNull;
 import io.evenkeel.internal.lambda.Decision.Match;
 import io.evenkeel.internal.lambda.Decision.Matches;
 import io.evenkeel.internal.lambda.Decision.Outcome;
+import io.evenkeel.internal.lambda.Decision.Related;
 import io.evenkeel.internal.lambda.Decision.Test;
 import io.evenkeel.internal.vector.StringMatcher;
 import io.evenkeel.internal.vector.Vector;
@@ -57,6 +58,8 @@ final class VectorizedFilter implements Prefilter.Marker {
     private static Optional<Kernel> kernel(Test test) {
         if (test instanceof Compared compared) {
             return ComparisonKernels.of(compared);
+        } else if (test instanceof Related related) {
+            return ComparisonKernels.of(related);
         } else if (test instanceof Matches matches) {
             return matching(matches);
         }
@@ -106,7 +109,7 @@ final class VectorizedFilter implements Prefilter.Marker {
 
     /** Returns whether it evaluates a comparison. */
     boolean isUseful() {
-        return kernels.keySet().stream().anyMatch(Compared.class::isInstance)
+        return kernels.keySet().stream().anyMatch(test -> test instanceof Compared || test instanceof Related)
                 && decision.tests().count() <= MAX_TESTS;
     }
 

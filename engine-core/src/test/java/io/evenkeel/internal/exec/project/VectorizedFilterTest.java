@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -166,6 +167,35 @@ final class VectorizedFilterTest {
                     item -> day.equals(item.day()),
                     item -> item.day() != null && !item.day().isAfter(day));
         });
+    }
+
+    record Span(LocalDate first, LocalDate last, Instant from, Instant to, LocalDateTime start, LocalDateTime end) {}
+
+    @Test
+    void twoTimesOfOneRow() throws Exception {
+        Random random = new Random(3);
+        List<Span> spans = Stream.generate(() -> new Span(
+                        any(random, TIMES).toLocalDate(),
+                        orNull(random, any(random, TIMES).toLocalDate()),
+                        any(random, INSTANTS),
+                        any(random, INSTANTS),
+                        any(random, TIMES),
+                        any(random, TIMES)))
+                .limit(ROWS)
+                .toList();
+        for (SerializablePredicate<Span> filter : List.<SerializablePredicate<Span>>of(
+                span -> span.last() != null && span.first().isBefore(span.last()),
+                span -> span.last() == null || span.last().isEqual(span.first()),
+                span -> span.from().isAfter(span.to()),
+                span -> !span.from().equals(span.to()),
+                span -> !span.end().isBefore(span.start()),
+                span -> span.start().isAfter(span.end()) || span.from().isBefore(span.to()))) {
+            assertThat(FilteredRows.checked(spans, filter).selected).isEqualTo(ROWS);
+        }
+        FilteredRows.checked(spans, span -> span.first().equals(span.last()));
+        FilteredRows.checked(spans, span -> Objects.equals(span.last(), span.first()));
+        assertThatThrownBy(() -> FilteredRows.of(spans, span -> span.first().isBefore(span.last())))
+                .hasCauseInstanceOf(NullPointerException.class);
     }
 
     @Test
