@@ -87,7 +87,7 @@ final class ComparisonKernels {
     }
 
     /** Replaces each difference by whether it is on one of the sides, which are ascending bits. */
-    private static void toSides(int sides, int count, long[] differences) {
+    private static void toSides(long sides, int count, long[] differences) {
         for (int row = 0; row < count; row++) {
             differences[row] = (sides >>> (Long.signum(differences[row]) + 1)) & 1;
         }
