@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers {@code collect()} on a small sort of shuffled rows, such as an aggregation's, from the job that samples its keys. That job reads every row anyway, so a task
- * that finds only few returns them beside its sample. If all tasks do, the driver sorts the rows and no shuffle follows.
- * The range bounds are chosen in either case. Stateless.
+ * Answers {@code collect()} on a small sort of shuffled rows, such as an aggregation's, from the job that samples its
+ * keys. That job reads every row anyway, so a task that finds only few returns them beside its sample. If all tasks do,
+ * the driver sorts the rows and no shuffle follows. The range bounds are chosen in either case. Stateless.
  */
 final class CollectSmallSort {
 

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Models the JDK methods that create constants or compare a part of the row with one or with another part, on a {@link PredicatePath}. Confined to one thread. */
+/**
+ * Models the JDK methods that create constants or compare a part of the row with one or with another part, on a {@link
+ * PredicatePath}. Confined to one thread.
+ */
 final class ComparisonCalls {
 
     /** The classes whose {@code compareTo} is the order of their values in files. */

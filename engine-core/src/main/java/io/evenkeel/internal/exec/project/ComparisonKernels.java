@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Compares the words of numbers, dates, timestamps and decimals with a constant, and times with each other. A comparison with a constant becomes the test whether a word
- * lies in an interval, so that one loop serves all types. The result for a null is undefined. Stateless.
+ * Compares the words of numbers, dates, timestamps and decimals with a constant, and times with each other. A
+ * comparison with a constant becomes the test whether a word lies in an interval, so that one loop serves all types.
+ * The result for a null is undefined. Stateless.
  */
 final class ComparisonKernels {
 
