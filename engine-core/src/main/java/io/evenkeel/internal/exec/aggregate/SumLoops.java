@@ -5,7 +5,10 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Vector;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * additions to one sum wait for each other, and those to different sums overlap only in a common loop. Stateless.
  */
 abstract class SumLoops {
+
+    /**
+     * Calls {@link #loop}. The JIT does not inline through a handle that is not a constant. Inlined into its callers, the
+     * loop would share their size limit; the fields would then stay calls, and each row would be allocated.
+     */
+    private final MethodHandle entry = findLoop();
 
     /**
      * @param moments those of a nullable sum or average of doubles; null for decimals
@@ -33,8 +42,29 @@ abstract class SumLoops {
     }
 
     /** Adds rows to the doubles or the {@link GroupedDecimals} of each sum, and to {@code counts} unless it is null. */
-    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, double[] doubles, Object[] states)
+    final void addAll(int[] groups, RowValues rows, long @Nullable [] counts, double[] doubles, Object[] states)
+            throws Exception {
+        try {
+            entry.invokeExact(this, groups, rows, counts, doubles, states);
+        } catch (Exception | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new UndeclaredThrowableException(e);
+        }
+    }
+
+    abstract void loop(int[] groups, RowValues rows, long @Nullable [] counts, double[] doubles, Object[] states)
             throws Exception;
+
+    private static MethodHandle findLoop() {
+        MethodType type = MethodType.methodType(
+                void.class, int[].class, RowValues.class, long[].class, double[].class, Object[].class);
+        try {
+            return MethodHandles.lookup().findVirtual(SumLoops.class, "loop", type);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the loop of sums is missing", e);
+        }
+    }
 
     /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
     @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants are as they were given
@@ -55,7 +85,7 @@ abstract class SumLoops {
         }
 
         @Override
-        void addAll(int[] groups, RowValues rows, long[] counts, double[] doubles, Object[] states) throws Exception {
+        void loop(int[] groups, RowValues rows, long[] counts, double[] doubles, Object[] states) throws Exception {
             Vector[] columns = rows.columns();
             int row = 0;
             try {
@@ -63,14 +93,14 @@ abstract class SumLoops {
                     Object value =
                             SUM0.field().value().apply(SUM0.field().maker().make(columns, rows.positions[row]));
                     int group = GroupedAccumulator.id(groups[row]);
-                    add(SUM0, value, doubles, states, 0, group);
-                    add(SUM1, value, doubles, states, 1, group);
-                    add(SUM2, value, doubles, states, 2, group);
-                    add(SUM3, value, doubles, states, 3, group);
-                    add(SUM4, value, doubles, states, 4, group);
-                    add(SUM5, value, doubles, states, 5, group);
-                    add(SUM6, value, doubles, states, 6, group);
-                    add(SUM7, value, doubles, states, 7, group);
+                    add(SUM0, term(SUM0, value), doubles, states, 0, group);
+                    add(SUM1, term(SUM1, value), doubles, states, 1, group);
+                    add(SUM2, term(SUM2, value), doubles, states, 2, group);
+                    add(SUM3, term(SUM3, value), doubles, states, 3, group);
+                    add(SUM4, term(SUM4, value), doubles, states, 4, group);
+                    add(SUM5, term(SUM5, value), doubles, states, 5, group);
+                    add(SUM6, term(SUM6, value), doubles, states, 6, group);
+                    add(SUM7, term(SUM7, value), doubles, states, 7, group);
                     if (counts != null) {
                         counts[group]++;
                     }
@@ -81,13 +111,17 @@ abstract class SumLoops {
             }
         }
 
-        private static void add(Sum sum, Object value, double[] doubles, Object[] states, int index, int group)
-                throws Exception {
+        /** Apart from {@link #add}: the JIT does not inline a method that it has compiled to much code on its own. */
+        private static Object term(Sum sum, Object value) throws Exception {
+            return sum == null || sum.field().input() == null
+                    ? value
+                    : sum.field().input().apply(value);
+        }
+
+        private static void add(Sum sum, Object term, double[] doubles, Object[] states, int index, int group) {
             if (sum == null) {
                 return;
             }
-            Object term =
-                    sum.field().input() == null ? value : sum.field().input().apply(value);
             int at = group * WIDTH + sum.offset();
             if (sum.moments() == Moments.SUM) {
                 doubles[at] += RowWork.summand((Double) term);
