@@ -40,19 +40,24 @@ public final class ValueCopier {
     /** Whether singletons are looked for; if not, they are already in {@link #copies}. */
     private final boolean findsSingletons;
 
+    private final boolean detachesGroups;
+
     /** Whether {@code readResolve} has run on an object that is part of the copy, and may have modified it. */
     private boolean isTainted;
 
-    private boolean detachesGroups;
-
-    private ValueCopier(Consumer<Object> uncopied, boolean findsSingletons) {
+    private ValueCopier(Consumer<Object> uncopied, boolean findsSingletons, boolean detachesGroups) {
+        this.detachesGroups = detachesGroups;
         this.uncopied = uncopied;
         this.findsSingletons = findsSingletons;
     }
 
     /** A value with the same content that shares no mutable state with this one. */
-    @SuppressWarnings("unchecked") // a copy has the class of its original
     public static <T extends @Nullable Object> T copy(T value) {
+        return copyValue(value, false);
+    }
+
+    @SuppressWarnings("unchecked") // a copy has the class of its original
+    private static <T extends @Nullable Object> T copyValue(T value, boolean detachesGroups) {
         if (value == null || isScalar(value)) {
             return value;
         }
@@ -60,27 +65,21 @@ public final class ValueCopier {
         return switch (strategy.kind()) {
             case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
-            default -> (T) new ValueCopier(object -> {}, true).copyRoot(strategy, value);
+            default -> (T) new ValueCopier(object -> {}, true, detachesGroups).copyRoot(strategy, value);
         };
     }
 
     /** Works like {@link #copy(Object)} for a row that is kept: the values of a group, at any depth, become a list. */
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     public static <T extends @Nullable Object> T retained(T row) {
-        Object value = DetachedRows.detach(row);
-        if (value == null || isScalar(value)) {
-            return (T) value;
-        }
-        ValueCopier copier = new ValueCopier(object -> {}, true);
-        copier.detachesGroups = true;
-        return (T) copier.copyRoot(CopyStrategy.of(value.getClass()), value);
+        return (T) copyValue(DetachedRows.detach(row), true);
     }
 
     /** Copies a value, and reports once each object in it that may change but can't be copied. */
     public static @Nullable Object copy(@Nullable Object value, Consumer<Object> uncopied) {
         return value == null || isScalar(value)
                 ? value
-                : new ValueCopier(uncopied, true).copyRoot(CopyStrategy.of(value.getClass()), value);
+                : new ValueCopier(uncopied, true, false).copyRoot(CopyStrategy.of(value.getClass()), value);
     }
 
     /** What a function returned for an argument; a copy if it is that argument, which the caller does not own. */
@@ -104,8 +103,7 @@ public final class ValueCopier {
         if (!isTainted || copy == value) {
             return copy;
         }
-        ValueCopier second = new ValueCopier(object -> {}, false);
-        second.detachesGroups = detachesGroups;
+        ValueCopier second = new ValueCopier(object -> {}, false, detachesGroups);
         copies.forEach((original, result) -> {
             if (original == result) {
                 second.remember(original, original);

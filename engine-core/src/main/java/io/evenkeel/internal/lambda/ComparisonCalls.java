@@ -31,8 +31,6 @@ final class ComparisonCalls {
     private static final Set<Class<?>> ORDERED =
             Set.of(LocalDate.class, LocalDateTime.class, Instant.class, BigDecimal.class, String.class);
 
-    private static final Set<Class<?>> TIMES = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
-
     private static final Set<String> FACTORIES =
             Set.of("of", "parse", "valueOf", "ofEpochDay", "ofEpochSecond", "ofEpochMilli");
 
@@ -115,7 +113,7 @@ final class ComparisonCalls {
                 || other == null
                 || condition == null
                 || value.valueType() != other.valueType()
-                || !TIMES.contains(value.valueType())
+                || !Decision.Related.TIMES.contains(value.valueType())
                 || path.findings.isNullable(left)
                 || path.findings.isNullable(right)) {
             return null;

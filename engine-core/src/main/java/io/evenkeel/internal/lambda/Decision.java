@@ -1,5 +1,9 @@
 package io.evenkeel.internal.lambda;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -63,7 +67,11 @@ public sealed interface Decision {
     record Compared(InputShape value, Comparable<?> constant, int sides) implements Test {}
 
     /** Whether a date or timestamp of the row lies on one of some sides of another one of its class. */
-    record Related(InputShape value, InputShape other, int sides) implements Test {}
+    record Related(InputShape value, InputShape other, int sides) implements Test {
+
+        /** The classes of such values. Their order is that of their first word in a vector, and then of their second. */
+        public static final Set<Class<?>> TIMES = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
+    }
 
     /** Whether a string matches a constant, which has no unpaired surrogates. */
     record Matches(InputShape value, Match match, String constant) implements Test {}

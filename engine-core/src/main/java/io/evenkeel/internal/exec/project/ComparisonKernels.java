@@ -13,9 +13,6 @@ import io.evenkeel.internal.lambda.Decision.Related;
 import io.evenkeel.internal.vector.Vector;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +29,6 @@ final class ComparisonKernels {
 
     private static final Set<Class<?>> INTEGERS = Set.of(byte.class, short.class, int.class, long.class);
 
-    /** The types whose order is that of their first word, and then of their second. */
-    private static final Set<Class<?>> TIMES = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
-
     private ComparisonKernels() {}
 
     /** Returns the kernel of a comparison; empty if its value is not stored in words that are ordered like it. */
@@ -50,7 +44,7 @@ final class ComparisonKernels {
         } else if (value instanceof RowForm.Logical logical && logical.valueType() == constant.getClass()) {
             if (constant instanceof BigDecimal decimal) {
                 return Optional.of(ofDecimals(logical, decimal, test.sides()));
-            } else if (TIMES.contains(logical.valueType())) {
+            } else if (Related.TIMES.contains(logical.valueType())) {
                 return Optional.of(ofTimes(logical, constant, test.sides()));
             }
         }
@@ -62,7 +56,7 @@ final class ComparisonKernels {
         if (!(withoutNull(test.value()) instanceof RowForm.Logical left
                 && withoutNull(test.other()) instanceof RowForm.Logical right
                 && left.type() == right.type()
-                && TIMES.contains(left.valueType()))) {
+                && Related.TIMES.contains(left.valueType()))) {
             return Optional.empty();
         }
         return Optional.of((columns, count, into) -> {
@@ -76,7 +70,7 @@ final class ComparisonKernels {
         });
     }
 
-    private static Object withoutNull(Object form) {
+    static Object withoutNull(Object form) {
         return form instanceof RowForm.OrNull nullable ? nullable.form() : form;
     }
 

@@ -73,8 +73,7 @@ final class VectorizedFilter implements Prefilter.Marker {
     }
 
     private static Optional<Kernel> matching(Matches test) {
-        Object value = test.value() instanceof RowForm.OrNull nullable ? nullable.form() : test.value();
-        if (!(value instanceof RowForm.Column strings)) {
+        if (!(ComparisonKernels.withoutNull(test.value()) instanceof RowForm.Column strings)) {
             return Optional.empty();
         }
         Match match = test.match();

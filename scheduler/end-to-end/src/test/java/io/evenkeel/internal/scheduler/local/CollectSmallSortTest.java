@@ -45,7 +45,6 @@ final class CollectSmallSortTest {
     private static List<String> jobs(TestCluster cluster) {
         List<String> jobs = cluster.events(EngineEvent.JobStarted.class)
                 .map(job -> job.description().replaceFirst(" .*", ""))
-                .filter(word -> !word.equals("find"))
                 .toList();
         cluster.forgetEvents();
         return jobs;
