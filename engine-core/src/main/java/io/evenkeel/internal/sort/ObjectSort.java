@@ -3,15 +3,18 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.record.Pair;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stable sort of keys that are objects, for groups that are too small for a {@link Sorter}. If the first field of a {@link
- * KeyOrder} is a number or a time, the comparator is called only for keys with equal prefixes. Confined to one thread.
+ * KeyOrder} is a number, a time or a string, the comparator is called only for keys with equal prefixes. Confined to one thread.
  */
 public final class ObjectSort {
 
@@ -19,6 +22,8 @@ public final class ObjectSort {
     private static final int INSTANT_FRACTION_BITS = 8;
 
     private static final int NANOS_BITS = 30;
+    private static final int DOUBLE_DIGITS = 15;
+    private static final int MAX_BYTE = 0xFF;
 
     private final Comparator<Object> order;
     private long[] pairs = {};
@@ -49,7 +54,7 @@ public final class ObjectSort {
         return indexes;
     }
 
-    /** Returns false if the first fields have different classes, whose prefixes cannot be compared. */
+    /** Returns false if a first field has no prefix, or they have different classes, whose prefixes cannot be compared. */
     private boolean setPrefixes(@Nullable Object[] keys, KeyOrder fields) {
         KeyOrder.Direction direction = fields.fields().get(0);
         boolean isComposite = fields.fields().size() > 1;
@@ -59,7 +64,7 @@ public final class ObjectSort {
             Object field = isComposite ? ((Pair<?, ?>) Objects.requireNonNull(keys[i])).key() : keys[i];
             if (field == null) {
                 pairs[2 * i] = direction.nullsFirst() ? 0 : -1;
-            } else if (type == null || type == field.getClass()) {
+            } else if ((type == null || type == field.getClass()) && hasPrefix(field)) {
                 type = field.getClass();
                 pairs[2 * i] = prefix(field) ^ flip;
             } else {
@@ -69,6 +74,12 @@ public final class ObjectSort {
         return true;
     }
 
+    /** Other decimals are slow to convert. */
+    private static boolean hasPrefix(Object value) {
+        return !(value instanceof BigDecimal decimal)
+                || (decimal.scale() >= 0 && decimal.scale() <= DOUBLE_DIGITS && decimal.precision() <= DOUBLE_DIGITS);
+    }
+
     /** Returns a signed number that does not decrease as values of one class ascend. */
     private static long prefix(Object value) {
         if (value instanceof Long number) {
@@ -76,13 +87,37 @@ public final class ObjectSort {
         } else if (value instanceof Integer number) {
             return number;
         } else if (value instanceof Double number) {
-            return PrimitiveKind.DOUBLE.ordered(Double.doubleToLongBits(number)) ^ Long.MIN_VALUE;
+            return prefix(number.doubleValue());
+        } else if (value instanceof BigDecimal number) {
+            return prefix(number.doubleValue());
+        } else if (value instanceof String text) {
+            return prefix(text);
+        } else if (value instanceof LocalDateTime time) {
+            return prefix(time.toInstant(ZoneOffset.UTC));
         } else if (value instanceof LocalDate date) {
             return 512L * date.getYear() + 32L * date.getMonthValue() + date.getDayOfMonth();
         } else if (value instanceof Instant time) {
-            return time.getEpochSecond() << INSTANT_FRACTION_BITS
-                    | time.getNano() >> (NANOS_BITS - INSTANT_FRACTION_BITS);
+            return prefix(time);
         }
         return 0;
+    }
+
+    private static long prefix(double number) {
+        return PrimitiveKind.DOUBLE.ordered(Double.doubleToLongBits(number)) ^ Long.MIN_VALUE;
+    }
+
+    private static long prefix(Instant time) {
+        return time.getEpochSecond() << INSTANT_FRACTION_BITS | time.getNano() >> (NANOS_BITS - INSTANT_FRACTION_BITS);
+    }
+
+    /** Has a byte for each of the first characters. The largest byte stands for all from 255 on, and so ends the prefix. */
+    private static long prefix(String text) {
+        long prefix = 0;
+        int last = 0;
+        for (int i = 0; i < Math.min(text.length(), Long.BYTES) && last < MAX_BYTE; i++) {
+            last = Math.min(text.charAt(i), MAX_BYTE);
+            prefix |= (long) last << (Long.SIZE - Byte.SIZE * (i + 1));
+        }
+        return prefix ^ Long.MIN_VALUE;
     }
 }

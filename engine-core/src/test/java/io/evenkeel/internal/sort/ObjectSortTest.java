@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +39,29 @@ final class ObjectSortTest {
                     Instant.ofEpochSecond(0, 999_999_999),
                     Instant.ofEpochSecond(1),
                     Instant.MAX),
-            List.of("", "a", "ab", "b"));
+            List.of(
+                    LocalDateTime.MIN,
+                    LocalDateTime.of(1969, 12, 31, 23, 59, 59, 1),
+                    LocalDateTime.of(1970, 1, 1, 0, 0),
+                    LocalDateTime.MAX),
+            decimals(
+                    "-999999999999999",
+                    "-1.5",
+                    "-1.50",
+                    "0",
+                    "0.00",
+                    "1E-15",
+                    "0.1",
+                    "0.100000000000001",
+                    "0.3",
+                    "0.30",
+                    "7"),
+            decimals("-1E+400", "-1", "0", "1E-400", "1", "1.00000000000000000001", "1E+3", "1000"),
+            List.of("", "\0", "a", "a\0", "ab", "abcdefgh", "abcdefghi", "b", "éz", "ÿz", "Āa", "āA", "😀", "\uFFFD"));
+
+    private static List<Object> decimals(String... values) {
+        return Stream.of(values).<Object>map(BigDecimal::new).toList();
+    }
 
     @Test
     @SuppressWarnings("NullAway") // fields may be null
