@@ -37,6 +37,9 @@ public final class TypeInference {
     private static final int EXACT_DOUBLE_DIGITS = 15;
     private static final int DECIMAL_DIGITS = DecimalType.MAX_PRECISION;
     private static final int MAX_LENGTH = 100;
+    private static final int NANO_DIGITS = 9;
+    private static final String TIMESTAMP_SHAPE = "0000-00-00T00:00:00";
+    private static final String[] OFFSET_SHAPES = {"Z", "+00", "-00", "+00:00", "-00:00"};
 
     private static final Set<String> NOT_FINITE = Set.of("NaN", "nan", "Infinity", "-Infinity", "inf", "-inf");
     private static final Pattern NUMBER = Pattern.compile("-?((0|[1-9]\\d*)([.,]\\d+)?|\\.\\d+)([eE][+-]?\\d{1,3})?");
@@ -175,10 +178,31 @@ public final class TypeInference {
                     && (type == Long.class
                             ? point == end && end - first <= DECIMAL_DIGITS
                             : end - start <= EXACT_DOUBLE_DIGITS && (point == end || isFraction(bytes, point, end)));
-        } else if (type == LocalDate.class || type == LocalDateTime.class) {
-            return hasShape(type == LocalDate.class ? "0000-00-00" : "0000-00-00T00:00:00", bytes, start, end);
+        } else if (type == LocalDate.class) {
+            return hasShape("0000-00-00", bytes, start, end);
+        } else if (type == LocalDateTime.class) {
+            return isPlainTimestamp(bytes, start, end);
+        } else if (type == Instant.class) {
+            return isPlainTimestamp(bytes, start, end - offsetLength(bytes, start, end));
         }
         return type == String.class;
+    }
+
+    private static boolean isPlainTimestamp(byte[] bytes, int start, int end) {
+        int point = start + TIMESTAMP_SHAPE.length();
+        return point <= end
+                && hasShape(TIMESTAMP_SHAPE, bytes, start, point)
+                && (point == end || (end - point <= 1 + NANO_DIGITS && isFraction(bytes, point, end)));
+    }
+
+    /** Returns the length of the offset from UTC that ends a value, or 0. */
+    private static int offsetLength(byte[] bytes, int start, int end) {
+        for (String shape : OFFSET_SHAPES) {
+            if (end - start >= shape.length() && hasShape(shape, bytes, end - shape.length(), end)) {
+                return shape.length();
+            }
+        }
+        return 0;
     }
 
     private static int afterDigits(byte[] bytes, int start, int end) {
