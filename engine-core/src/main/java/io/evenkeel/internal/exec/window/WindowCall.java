@@ -4,6 +4,9 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import java.io.Serializable;
@@ -130,10 +133,20 @@ public sealed interface WindowCall extends Serializable {
             return "aggregate " + combiner.describe() + " (" + start.describe() + " to " + end.describe() + ")";
         }
 
-        /** An aggregator such as {@code first} sees the order; the whole partition is aggregated like a group. */
+        /**
+         * An aggregator such as {@code first} sees the order, and so does the rounding of doubles. The whole partition is
+         * aggregated like a group.
+         */
         @Override
         public boolean dependsOnOrderOfPeers() {
-            return !isOfWholePartition();
+            return !isOfWholePartition() && (countsRows() || !isExactlyCommutative());
+        }
+
+        private boolean isExactlyCommutative() {
+            Combiner<?, ?> function = combiner;
+            return function instanceof LongCombiner
+                    || function instanceof DecimalCombiner
+                    || (function instanceof NumberCombiner numbers && numbers.kind() == NumberCombiner.Kind.LONG_SUM);
         }
 
         @Override

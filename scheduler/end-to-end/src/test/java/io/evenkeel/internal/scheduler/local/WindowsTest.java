@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -179,6 +180,19 @@ final class WindowsTest {
                     .toList());
         }
         assertThat(results.get(0)).hasSize(100).isEqualTo(results.get(1));
+    }
+
+    @Test
+    void exactSumsOverPeersWithoutAnInputOrderIncludeThemAll() {
+        assertThat(session.range(0, 300)
+                        .keyBy(row -> row % 100)
+                        .reduceByKey(Long::sum)
+                        .window(pair -> 0, ascending(pair -> pair.key() / 50))
+                        .select(
+                                over(Aggregators.sumLong(Pair::key), rangeBetween(-1, 0)),
+                                (pair, sum) -> pair.key() / 50 + " " + sum)
+                        .countByValue())
+                .isEqualTo(Map.of("0 1225", 50L, "1 4950", 50L));
     }
 
     @Test
