@@ -104,6 +104,18 @@ public final class ComponentReads {
         return some == null && found.equals(form.columns()) ? null : found;
     }
 
+    /**
+     * Returns the layout of the keys of the pairs that a pure function returns, if it copies them from these rows.
+     *
+     * @param key a function of the pairs, which must be proven to return just their keys
+     */
+    public Optional<RowForm> copiedKeys(Object function, Object key) {
+        return Projection.ofKeys(LambdaAnalyzer.analyze(function, form), form)
+                .filter(keys -> !(keys instanceof RowForm.Unread)
+                        && keys.equals(of(key, RowForm.Struct.pair(keys, new RowForm.Unread()))
+                                .part()));
+    }
+
     /** Returns what a function of these rows reads. */
     public Reads of(Object function) {
         return of(function, form);

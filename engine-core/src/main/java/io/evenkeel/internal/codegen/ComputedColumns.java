@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows creates the results from the old and new columns
  * @param types the types of the new columns
+ * @param used the old columns that determine the new ones; must not be modified
  */
-public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loops) {
+public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet used, Loops loops) {
 
     /** The limit for the new values of a batch. A function can return far more than it reads. */
     private static final long MAX_BYTES = 2L * Batch.MAX_BYTES;
@@ -52,7 +53,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                     MethodHandles.lookup(),
                     Template.class,
                     List.of(records.maker(used), function, RowShredder.of(onlyNew(form, columns))));
-            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), loops));
+            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), used, loops));
         });
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -43,6 +44,16 @@ final class Projection {
         Projection projection = new Projection(rows);
         RowForm form = projection.layout(function.result(), Object.class);
         return projection.computes || repeatsBean(form) ? Optional.empty() : Optional.of(form);
+    }
+
+    /** Returns the layout of the key if a pure function returns pairs whose keys only rearrange immutable columns. */
+    static Optional<RowForm> ofKeys(Analysis function, RowForm rows) {
+        if (!function.isPure() || !(function.result() instanceof Value.Struct pair) || pair.type() != Pair.class) {
+            return Optional.empty();
+        }
+        Projection projection = new Projection(rows);
+        RowForm form = projection.layout(pair.parts().get(0), Object.class);
+        return projection.computes || form.beans().findAny().isPresent() ? Optional.empty() : Optional.of(form);
     }
 
     /**
@@ -93,7 +104,9 @@ final class Projection {
         computes = true;
         computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
         boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
-        return new Column(COMPUTED, isKnown ? Primitives.unbox(value.type()) : declared);
+        Class<?> known =
+                value instanceof Value.Choice ? value.type() : Primitives.unbox(value.type()); // it may be null
+        return new Column(COMPUTED, isKnown ? known : declared);
     }
 
     private static boolean fits(RowForm form, Class<?> declared) {

@@ -77,7 +77,9 @@ final class ColumnKeys {
     private void plan(ColumnRows rows) {
         last = rows;
         RowWork all = described.behind(rows.steps());
-        part = RowProjection.of(rows, described.key()).orElse(null);
+        part = RowProjection.of(rows, described.key())
+                .or(() -> RowProjection.ofMappedKeys(rows, described.key()))
+                .orElse(null);
         work = part != null && !part.makesObjects()
                 ? null
                 : ColumnWork.of(rows, all, memoizes).orElse(null);

@@ -26,7 +26,15 @@ final class ComputedStep {
     private final VectorWriter[] writers;
     private final Vector passed = new Vector();
 
-    private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions) {
+    /** Whether calling the function for each row also pays. */
+    private final boolean computesEachRow;
+
+    private @Nullable MemoizedColumns memo;
+
+    private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions, boolean allowsStrings) {
+        this.computesEachRow =
+                computed.areNumbers() || (allowsStrings && computed.rows().form() instanceof RowForm.Struct);
+        this.memo = MemoizedColumns.of(rows, computed).orElse(null);
         this.computed = computed;
         this.conditions = conditions;
         this.writers = computed.newWriters(rows.columns().length);
@@ -44,13 +52,12 @@ final class ComputedStep {
         }
         return rows.records()
                 .computed(function, rows.columns().length)
-                .filter(computed -> computed.areNumbers()
-                        || (allowsStrings && computed.rows().form() instanceof RowForm.Struct))
-                .flatMap(
-                        computed -> RowFilter.of(rows).map(conditions -> new ComputedStep(rows, computed, conditions)));
+                .flatMap(computed -> RowFilter.of(rows)
+                        .map(conditions -> new ComputedStep(rows, computed, conditions, allowsStrings)))
+                .filter(step -> step.computesEachRow || step.memo != null);
     }
 
-    /** Returns the mapped rows at the same positions; null if a function failed, as it will again row by row. */
+    /** Returns the mapped rows at the same positions; null if the step does not pay any more, or a function failed, as it will again row by row. */
     @Nullable
     ColumnRows apply(ColumnRows rows) {
         if (rows.size() > Batch.MAX_ROWS) {
@@ -62,7 +69,11 @@ final class ComputedStep {
         } catch (FailedRowException e) {
             return null;
         }
-        Vector[] columns = computed.compute(rows.columns(), rows.end(), positions, count, writers);
+        Vector[] columns = memo == null ? null : memo.compute(rows.columns(), rows.end(), positions, count, writers);
+        if (columns == null) {
+            memo = null;
+            columns = computesEachRow ? computed.compute(rows.columns(), rows.end(), positions, count, writers) : null;
+        }
         if (columns == null) {
             return null;
         }

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
@@ -46,6 +47,24 @@ public final class RowProjection {
                         .or(() -> records.computed(function, rows.columns().length)
                                 .map(more ->
                                         new RowProjection(records, more.rows().form(), function, more)));
+    }
+
+    /**
+     * Returns the projection to the keys of mapped rows, if the last step creates pairs, copies their keys from columns, and {@code key} selects these.
+     * The caller must still run that step, which may fail.
+     */
+    public static Optional<RowProjection> ofMappedKeys(ColumnRows rows, SerializableFunction<Object, Object> key) {
+        if (!rows.isMapped()) {
+            return Optional.empty();
+        }
+        RowWork.Step last = rows.steps().get(rows.steps().size() - 1);
+        RecordLoops records = last.of();
+        SerializableFunction<Object, Object> function = last.function();
+        return records == null || function == null
+                ? Optional.empty()
+                : records.reads()
+                        .copiedKeys(function, key)
+                        .map(form -> new RowProjection(records, form, function, null));
     }
 
     /** Returns whether it computes an object such as a string for each row. */

@@ -1,0 +1,144 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates {@link ComputedColumns} once for each combination of their inputs, if there can be only few: dates, enums and
+ * the entries of a dictionary. The combinations are identified by {@link KeyNumbers}. Computed strings share one
+ * dictionary, so later operators also hash and encode each of them once. Confined to the task's thread.
+ */
+final class MemoizedColumns {
+
+    /** The table then takes 2 MB. */
+    private static final int MAX_BITS = 20;
+
+    /** It stops when the calls exceed this number by a quarter of the rows. */
+    private static final int FREE_CALLS = 1 << 12;
+
+    /** The results are forgotten when they reach one of these limits. */
+    private static final int MAX_RESULTS = Character.MAX_VALUE - Batch.MAX_ROWS;
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final ComputedColumns computed;
+    private final RowForm form;
+    private KeyNumbers numbers;
+
+    /** For each number, its row in {@link #results} plus 1, or 0. */
+    private char[] table = {};
+
+    private final VectorWriter[] results;
+    private int resultCount;
+
+    private final Vector[] outputs;
+    private final Vector picked = new Vector();
+    private final long[] rowNumbers = new long[Batch.MAX_ROWS];
+    private final int[] newPositions = new int[Batch.MAX_ROWS];
+    private long rows;
+    private long calls;
+
+    private MemoizedColumns(ComputedColumns computed, RowForm form, KeyNumbers numbers) {
+        this.computed = computed;
+        this.form = form;
+        this.numbers = numbers;
+        this.results = new VectorWriter[computed.types().size()];
+        this.outputs = new Vector[results.length];
+        Arrays.setAll(outputs, column -> new Vector());
+    }
+
+    /** Returns the memo for rows like these; empty also if only numbers are computed, which costs about as much as a lookup. */
+    static Optional<MemoizedColumns> of(ColumnRows rows, ComputedColumns computed) {
+        RowForm form = rows.records().form();
+        return computed.areNumbers() || !rows.reads().rules().eliminatesCalls()
+                ? Optional.empty()
+                : KeyNumbers.of(computed.used(), form, rows.columns(), rows.end(), MAX_BITS)
+                        .map(numbers -> new MemoizedColumns(computed, form, numbers));
+    }
+
+    /**
+     * Works like {@link ComputedColumns#compute}. It also returns null if memoising does not pay. It must not be used
+     * again after that.
+     */
+    Vector @Nullable [] compute(Vector[] columns, int end, int[] positions, int count, VectorWriter[] writers) {
+        if (calls > FREE_CALLS + rows / 4 || !prepare(columns, end)) {
+            return null;
+        }
+        numbers.number(columns, positions, count, rowNumbers);
+        int added = findNew(positions, count);
+        rows += count;
+        calls += added;
+        if (added > 0) {
+            Vector[] withNew = computed.compute(columns, end, newPositions, added, writers);
+            if (withNew == null) {
+                return null;
+            }
+            for (int i = 0; i < results.length; i++) {
+                picked.pick(withNew[columns.length + i], newPositions, 0, added);
+                results[i].copy(picked, 0, added, resultCount);
+            }
+            resultCount += added;
+        }
+        Vector[] all = Arrays.copyOf(columns, columns.length + outputs.length);
+        for (int i = 0; i < outputs.length; i++) {
+            long[] words = outputs[i].open(end);
+            Arrays.fill(words, 0, count < end ? end : 0, 0);
+            lookUp(results[i].vector().words(resultCount), positions, count, words);
+            outputs[i].use(results[i].dictionary());
+            all[columns.length + i] = outputs[i];
+        }
+        return all;
+    }
+
+    /** Makes the numbering and the table apply to some vectors, and returns whether that is possible. */
+    private boolean prepare(Vector[] columns, int end) {
+        if (table.length > 0 && resultCount < MAX_RESULTS && bytes() < MAX_BYTES && numbers.fits(columns, end)) {
+            return true;
+        }
+        Optional<KeyNumbers> others = KeyNumbers.of(computed.used(), form, columns, end, MAX_BITS);
+        if (others.isPresent()) {
+            numbers = others.get();
+            table = new char[1 << numbers.bits()];
+            resultCount = 0;
+            Arrays.setAll(
+                    results,
+                    i -> new VectorWriter(computed.types().get(i), VectorWriter.Usage.SCAN, new ObjectSizes()));
+        }
+        return others.isPresent();
+    }
+
+    private long bytes() {
+        long bytes = 0;
+        for (VectorWriter column : results) {
+            bytes += column.bytes();
+        }
+        return bytes;
+    }
+
+    /** Assigns the next results to the numbers that are new, and returns how many there are. */
+    private int findNew(int[] positions, int count) {
+        int added = 0;
+        for (int row = 0; row < count; row++) {
+            int number = (int) rowNumbers[row];
+            if (table[number] == 0) {
+                newPositions[added++] = positions[row];
+                table[number] = (char) (resultCount + added);
+            }
+        }
+        return added;
+    }
+
+    private void lookUp(long[] known, int[] positions, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[positions[row]] = known[table[(int) rowNumbers[row]] - 1];
+        }
+    }
+}
