@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -79,7 +80,11 @@ record FileSave<T>(
         positions.requireUnwritten();
         JobOutput output = prepare(format, positions);
         try {
-            PlanNode node = plan(path, site);
+            PlanNode node = plan(
+                    format.rowClass()
+                            .flatMap(type -> PartitionKeys.of(type, partitionColumns))
+                            .orElse(path),
+                    site);
             PartitionAction<T, WrittenPart> writer = partitionColumns.isEmpty()
                     ? output.writer(format, compression)
                     : output.writer(format, compression, path);
@@ -111,8 +116,8 @@ record FileSave<T>(
     }
 
     /** Groups the rows of each path, so that a task has one file open at a time and writes few of them. */
-    private PlanNode plan(RowPath<T> path, CallSite site) {
-        return partitionColumns.isEmpty() ? rows.node : rows.gathered(site, path);
+    private PlanNode plan(SerializableFunction<?, ?> key, CallSite site) {
+        return partitionColumns.isEmpty() ? rows.node : rows.gathered(site, key);
     }
 
     private JobOutput prepare(RowFormat<T> format, MovingPositions positions) {

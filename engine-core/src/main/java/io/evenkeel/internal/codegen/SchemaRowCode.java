@@ -78,7 +78,8 @@ final class SchemaRowCode {
         }
     }
 
-    private static boolean hasType(RowForm values, ColumnType type) {
+    /** Returns whether a row takes the values of a form unchanged. */
+    static boolean hasType(RowForm values, ColumnType type) {
         return Primitives.box(values.valueType()) == type.javaClass()
                 && FieldType.isScalar(type.javaClass())
                 && type.precision() == 0;

@@ -59,6 +59,14 @@ final class EngineFunctions {
             Input part = input.part(PartsRead.element(element.place()), Object.class);
             return findings.shapeOf(part) == null ? Optional.empty() : Optional.of(findings.typed(part));
         }
+        if (function instanceof ComponentAt component && input.type().isRecord()) {
+            Class<?> type = RecordShape.of(input.type())
+                    .components()
+                    .get(component.index())
+                    .type();
+            Input part = input.part(PartsRead.accessors(input.type()).get(component.index()), type);
+            return Optional.of(values.convert(findings.typed(part), Object.class));
+        }
         if (function instanceof ComponentSelection selection && selection.isOf(input.type())) {
             List<String> accessors = PartsRead.accessors(input.type());
             List<Value> parts = new ArrayList<>();

@@ -89,6 +89,11 @@ public final class Property {
         return owner == type && schema == null;
     }
 
+    /** Returns whether it is a column of exactly this schema. */
+    public boolean isOf(Schema columns) {
+        return columns.equals(schema);
+    }
+
     /** Returns its name in Java. */
     public String name() {
         return name;

@@ -405,7 +405,7 @@ public final class Dictionary {
     }
 
     /** Prefetches the entries with {@code ids[from..to)}. */
-    int prefetch(long[] ids, int from, int to) {
+    public int prefetch(long[] ids, int from, int to) {
         int sum = 0;
         for (int i = from; i < to; i++) {
             sum += prefetch((int) ids[i]);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.format.file.FieldValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +42,17 @@ final class ChunkWriter {
             levels = Arrays.copyOf(levels, Math.max(Short.SIZE, 2 * count));
         }
         levels[count++] = repetition << Short.SIZE | definition;
+    }
+
+    /** Adds the levels of a range of values of a top-level column, of which the encoder has got those that are not null. */
+    void addLevels(FieldValues added, int from, int to, int definition) {
+        if (levels.length - count < to - from) {
+            levels = Arrays.copyOf(levels, Math.max(count + to - from, 2 * count));
+        }
+        for (int row = from; row < to; row++) {
+            levels[count + row - from] = added.isNull(row) ? 0 : definition;
+        }
+        count += to - from;
     }
 
     /** Returns the estimated length of the open page. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.format.file.FieldValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.function.IntConsumer;
@@ -48,8 +49,17 @@ final class DecimalEncoding {
         }
     }
 
+    /** Works like {@link StoredScalar.Words#add}. */
+    int addAll(FieldValues values, int from, int to) {
+        int row = from;
+        while (row < to && (values.isNull(row) || add(values.first(row), (int) values.second(row)))) {
+            row++;
+        }
+        return row;
+    }
+
     /** Adds a value if appending up to 18 zeros gives it the column's scale, and it then fits. Returns whether it did. */
-    boolean add(long unscaled, int valueScale) {
+    private boolean add(long unscaled, int valueScale) {
         long zeros = (long) scale - valueScale;
         if (zeros < 0 || zeros > Math.min(precision, LONG_DIGITS)) {
             return false;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.format.file.FieldValues;
 import java.util.Arrays;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
@@ -33,6 +34,19 @@ final class NumberEncoder extends ValueEncoder {
             words = Arrays.copyOf(words, Math.max(MIN_SLOTS, 2 * count));
         }
         words[count++] = word;
+    }
+
+    /** Adds the first words of the non-null values in a range. */
+    void addAll(FieldValues values, int from, int to) {
+        if (words.length - count < to - from) {
+            words = Arrays.copyOf(words, Math.max(count + to - from, 2 * count));
+        }
+        int next = count;
+        for (int row = from; row < to; row++) {
+            words[next] = values.first(row);
+            next += values.isNull(row) ? 0 : 1;
+        }
+        count = next;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -64,6 +65,11 @@ public record ParquetFormat<R>(
     @Override
     public boolean hasInstantColumns() {
         return new NestedProperties(type).has(Instant.class);
+    }
+
+    @Override
+    public Optional<RowClass> rowClass() {
+        return Optional.of(type);
     }
 
     @Override

@@ -110,7 +110,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
 
     @Override
     public void writeAll(SelectedRows batch) throws IOException, FailedRowException {
-        if (!fields.properties().get(0).isOf(batch.type())) {
+        if (!batch.has(fields.properties().get(0))) {
             RowWriter.super.writeAll(batch);
             return;
         }

@@ -34,18 +34,13 @@ record ScalarWriting(PrimitiveType column, StoredScalar stored, ChunkWriter chun
 
     @Override
     public int writeWords(FieldValues values, int from, int to) {
-        if (values.wordType() == null) {
+        boolean isOptional = column.isRepetition(Type.Repetition.OPTIONAL);
+        if (values.wordType() == null || (!isOptional && values.mayHaveNulls())) {
             return from;
         }
-        int defined = column.isRepetition(Type.Repetition.OPTIONAL) ? 1 : 0;
-        StoredScalar.Words words = stored.words();
-        for (int row = from; row < to; row++) {
-            if (values.isNull(row) ? defined == 0 : !words.add(values, row)) {
-                return row;
-            }
-            chunk.addLevels(0, values.isNull(row) ? 0 : defined);
-        }
-        return to;
+        int end = stored.words().add(values, from, to);
+        chunk.addLevels(values, from, end, isOptional ? 1 : 0);
+        return end;
     }
 
     @Override

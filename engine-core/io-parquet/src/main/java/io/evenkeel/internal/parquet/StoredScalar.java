@@ -4,6 +4,7 @@ import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.internal.record.ScalarText;
 import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.vector.Dictionary;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -45,10 +46,12 @@ record StoredScalar(
     /** Stands for words that have to be converted as an object. */
     private static final long UNCONVERTED = Long.MIN_VALUE;
 
-    /** Adds the words of a non-null value. Returns false, having added nothing, if it has to be added as an object. */
+    /** Adds values from their words. Each type has a loop of its own, so that the JIT inlines the work for a value. */
     @FunctionalInterface
     interface Words {
-        boolean add(FieldValues values, int row);
+
+        /** Adds the non-null values of a range, up to the first that has to be added as an object. Returns its row. */
+        int add(FieldValues values, int from, int to);
     }
 
     /** Spark has no UUID type and rejects TIME columns. Parquet has no types that keep offsets, zones or partial dates. */
@@ -119,13 +122,16 @@ record StoredScalar(
             byte[] bytes = encoding.apply(value);
             encoder.add(bytes, 0, bytes.length);
         };
-        return new StoredScalar(
-                PrimitiveTypeName.BINARY,
-                0,
-                meaning,
-                encoder,
-                objects,
-                (values, row) -> values.strings() != null && encoder.add(values.strings(), (int) values.first(row)));
+        return new StoredScalar(PrimitiveTypeName.BINARY, 0, meaning, encoder, objects, (values, from, to) -> {
+            Dictionary strings = values.strings();
+            int row = from;
+            while (strings != null
+                    && row < to
+                    && (values.isNull(row) || encoder.add(strings, (int) values.first(row)))) {
+                row++;
+            }
+            return row;
+        });
     }
 
     private static StoredScalar uuids() {
@@ -136,9 +142,13 @@ record StoredScalar(
                 LogicalTypeAnnotation.uuidType(),
                 encoder,
                 value -> encoder.add(((UUID) value).getMostSignificantBits(), ((UUID) value).getLeastSignificantBits()),
-                (values, row) -> {
-                    encoder.add(values.first(row), values.second(row));
-                    return true;
+                (values, from, to) -> {
+                    for (int row = from; row < to; row++) {
+                        if (!values.isNull(row)) {
+                            encoder.add(values.first(row), values.second(row));
+                        }
+                    }
+                    return to;
                 });
     }
 
@@ -150,9 +160,9 @@ record StoredScalar(
             PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation meaning, ToLongFunction<Object> word) {
         NumberEncoder encoder = new NumberEncoder(physical);
         return new StoredScalar(
-                physical, 0, meaning, encoder, value -> encoder.add(word.applyAsLong(value)), (values, row) -> {
-                    encoder.add(values.first(row));
-                    return true;
+                physical, 0, meaning, encoder, value -> encoder.add(word.applyAsLong(value)), (values, from, to) -> {
+                    encoder.addAll(values, from, to);
+                    return to;
                 });
     }
 
@@ -163,12 +173,22 @@ record StoredScalar(
             LongBinaryOperator ofWords) {
         NumberEncoder encoder = new NumberEncoder(physical);
         return new StoredScalar(
-                physical, 0, meaning, encoder, value -> encoder.add(ofObject.applyAsLong(value)), (values, row) -> {
-                    long word = ofWords.applyAsLong(values.first(row), values.second(row));
-                    if (word != UNCONVERTED) {
-                        encoder.add(word);
+                physical,
+                0,
+                meaning,
+                encoder,
+                value -> encoder.add(ofObject.applyAsLong(value)),
+                (values, from, to) -> {
+                    for (int row = from; row < to; row++) {
+                        if (!values.isNull(row)) {
+                            long word = ofWords.applyAsLong(values.first(row), values.second(row));
+                            if (word == UNCONVERTED) {
+                                return row;
+                            }
+                            encoder.add(word);
+                        }
                     }
-                    return word != UNCONVERTED;
+                    return to;
                 });
     }
 
@@ -197,7 +217,7 @@ record StoredScalar(
                 LogicalTypeAnnotation.decimalType(scale, precision),
                 decimals.encoder(),
                 value -> decimals.add(value instanceof BigInteger whole ? new BigDecimal(whole) : (BigDecimal) value),
-                (values, row) -> decimals.add(values.first(row), (int) values.second(row)));
+                decimals::addAll);
     }
 
     private static long micros(long seconds, long nanos) {

@@ -13,10 +13,14 @@ import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.format.json.JsonFormat;
 import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
 import java.io.IOException;
@@ -255,11 +259,38 @@ class BatchWritingTest {
         });
     }
 
+    @Test
+    void rowsOfASchemaHaveTheSameBytesUnlessTheirValuesNeedAConversion() throws IOException {
+        Schema schema = session.of(rows(1, 9)).schema();
+        List<Row> all = session.of(rows(2, 1_500)).toRows(schema).collect();
+        Dataset<Row> plain = session.of(all.stream()
+                        .map(row -> row.select("text", "id", "few", "flag", "real", "day", "time", "local", "uuid"))
+                        .toList())
+                .repartition(1);
+        CsvWriteOptions look = look(',', StandardCharsets.UTF_8, false);
+        for (List<String> leftOut : List.of(List.<String>of(), List.of("few", "flag"))) {
+            String[] columns = leftOut.toArray(String[]::new);
+            RowClass type = RowClass.of(plain.schema());
+            for (RowFormat<Row> format : List.<RowFormat<Row>>of(
+                    CsvFormat.ofRecords(type, leftOut, look),
+                    new ParquetFormat<>(type, ParquetCompression.NONE, 1 << 20, leftOut, false, DecimalTypes.NONE))) {
+                assertThat(files(save(plain, format, true, columns)))
+                        .isEqualTo(files(save(plain, format, false, columns)));
+            }
+        }
+        RowFormat<Row> withDecimals = CsvFormat.ofRecords(RowClass.of(schema), List.of(), look);
+        assertThatThrownBy(() -> save(session.of(all).repartition(1), withDecimals, true))
+                .hasStackTraceContaining("takes only batches");
+    }
+
     private static RowFormat<Mixed> csv(
             List<String> leftOut, char separator, Charset charset, boolean isSpreadsheetSafe) {
-        CsvWriteOptions look = new CsvWriteOptions(
+        return CsvFormat.ofRecords(Mixed.class, leftOut, look(separator, charset, isSpreadsheetSafe));
+    }
+
+    private static CsvWriteOptions look(char separator, Charset charset, boolean isSpreadsheetSafe) {
+        return new CsvWriteOptions(
                 separator, true, charset, Malformed.REPLACE, false, isSpreadsheetSafe, TimeFormats.NONE);
-        return CsvFormat.ofRecords(Mixed.class, leftOut, look);
     }
 
     @Test

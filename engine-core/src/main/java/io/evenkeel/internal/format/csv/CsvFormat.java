@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rows as CSV (RFC 4180, with lines that end at LF): each file begins with the names of the columns. Null is an empty
@@ -19,6 +21,7 @@ import java.util.List;
  */
 public final class CsvFormat<T> implements RowFormat<T> {
 
+    private final @Nullable RowClass type;
     private final FieldReader<T> fields;
     private final CsvQuoting quoting;
     private final boolean header;
@@ -26,8 +29,14 @@ public final class CsvFormat<T> implements RowFormat<T> {
     private final Malformed malformed;
 
     private CsvFormat(
-            FieldReader<T> fields, CsvQuoting quoting, boolean header, String charsetName, Malformed malformed) {
+            @Nullable RowClass type,
+            FieldReader<T> fields,
+            CsvQuoting quoting,
+            boolean header,
+            String charsetName,
+            Malformed malformed) {
         TextCharsets.requireWritable(Charset.forName(charsetName));
+        this.type = type;
         this.fields = fields;
         this.quoting = quoting;
         this.header = header;
@@ -43,21 +52,27 @@ public final class CsvFormat<T> implements RowFormat<T> {
     /** Returns the same format for rows that are already described. */
     public static <T> CsvFormat<T> ofRecords(RowClass type, List<String> leftOut, CsvWriteOptions look) {
         DataFormat.CSV.requireWritable(type, leftOut);
-        return of(FieldReader.without(new FieldReader.OfRecords<>(type), leftOut), look);
+        return of(type, FieldReader.without(new FieldReader.OfRecords<>(type), leftOut), look);
     }
 
     /** Returns the format for lists and arrays (by index) and maps (by name), without the excluded columns. */
     public static <T> CsvFormat<T> ofRows(List<String> columns, List<String> leftOut, CsvWriteOptions look) {
-        return of(FieldReader.without(new FieldReader.OfRows<>(columns), leftOut), look);
+        return of(null, FieldReader.without(new FieldReader.OfRows<>(columns), leftOut), look);
     }
 
-    private static <T> CsvFormat<T> of(FieldReader<T> fields, CsvWriteOptions look) {
+    private static <T> CsvFormat<T> of(@Nullable RowClass type, FieldReader<T> fields, CsvWriteOptions look) {
         return new CsvFormat<>(
+                type,
                 look.times().isDefault() ? fields : new FieldReader.Formatted<>(fields, look.times()),
                 new CsvQuoting(look.separator(), look.isSparkCompatible(), look.isSpreadsheetSafe()),
                 look.header(),
                 look.charset().name(),
                 look.malformed());
+    }
+
+    @Override
+    public Optional<RowClass> rowClass() {
+        return Optional.ofNullable(type);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class CsvRowWriter<T> implements RowWriter<T> {
 
     @Override
     public void writeAll(SelectedRows batch) throws IOException, FailedRowException {
-        if (properties.isEmpty() || !properties.get(0).isOf(batch.type())) {
+        if (properties.isEmpty() || !batch.has(properties.get(0))) {
             RowWriter.super.writeAll(batch);
             return;
         }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import java.util.Objects;
@@ -13,11 +14,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one record component in {@link SelectedRows}. A writer can always ask for a value's object. If the values have
+ * The values of one property in {@link SelectedRows}. A writer can always ask for a value's object. If the values have
  * a {@link #wordType}, it can read their words or bytes instead. Reused for all batches. Confined to the task's thread.
  */
 public final class FieldValues {
+    /** A larger dictionary, such as that of a join's build side, is not expected to be in the CPU cache. */
+    private static final int CACHED_ENTRIES = 1 << 14;
+
     private final Property property;
+
+    /** The meaningless result of prefetching, which is stored so that the JIT keeps the loads. */
+    private int prefetched;
 
     private @Nullable SelectedRows rows;
 
@@ -59,10 +66,18 @@ public final class FieldValues {
     private void bind(RecordLoops others) {
         records = others;
         objects = null;
-        RecordComponent[] components = others.shape().type().getRecordComponents();
-        int index = Stream.of(components).map(RecordComponent::getName).toList().indexOf(property.name());
-        form = ((RowForm.Struct) others.form()).parts().get(index);
-        Class<?> declared = boxed(components[index].getType());
+        int index;
+        Class<?> declared;
+        Schema schema = SelectedRows.schemaOf(others.form());
+        if (schema == null) {
+            RecordComponent[] components = others.shape().type().getRecordComponents();
+            index = Stream.of(components).map(RecordComponent::getName).toList().indexOf(property.name());
+            declared = boxed(components[index].getType());
+        } else {
+            index = schema.indexOf(property.name());
+            declared = schema.column(index).type().javaClass();
+        }
+        form = others.form().parts().get(index);
         declaredType = property.type() instanceof ValueType.Scalar scalar
                         && boxed(scalar.javaClass()) == declared
                         && boxed(form.valueType()) == declared
@@ -91,6 +106,8 @@ public final class FieldValues {
             strings = column.type() == String.class && dictionary.isUtf8() ? dictionary : null;
             if (strings == null && !column.type().isPrimitive()) {
                 return false;
+            } else if (strings != null && dictionary.size() > CACHED_ENTRIES) {
+                prefetched += dictionary.prefetch(first, 0, selected.size());
             }
         } else {
             return false;
@@ -116,6 +133,11 @@ public final class FieldValues {
      */
     public @Nullable ScalarType wordType() {
         return wordType;
+    }
+
+    /** Returns false if no value is null. The values must have a word type. */
+    public boolean mayHaveNulls() {
+        return hasNullFlags || strings != null;
     }
 
     /** Returns whether a value is null. The values must have a word type. */

@@ -11,7 +11,7 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a pipeline in files. Records that arrive in columns stay in them. Confined to the task's thread. */
+/** Ends a pipeline in files. Records and {@code Row}s that arrive in columns stay in them. Confined to the task's thread. */
 abstract class FileSink<T> implements ColumnSink {
     private static final int CHECK_EVERY = 1 << 12;
 
@@ -52,7 +52,9 @@ abstract class FileSink<T> implements ColumnSink {
     public final int acceptAll(ColumnRows rows) throws Exception {
         if (!rows.isLike(last)) {
             last = rows;
-            filter = arePlainRecords(rows) ? RowFilter.of(rows).orElse(null) : null;
+            filter = !rows.isMapped() && hasPlainFields(rows.records().form())
+                    ? RowFilter.of(rows).orElse(null)
+                    : null;
         }
         RowFilter columnar = filter;
         if (columnar == null) {
@@ -68,9 +70,11 @@ abstract class FileSink<T> implements ColumnSink {
         return true;
     }
 
-    private static boolean arePlainRecords(ColumnRows rows) {
-        return !rows.isMapped()
-                && rows.records().form() instanceof RowForm.Struct struct
+    private static boolean hasPlainFields(RowForm form) {
+        if (form instanceof RowForm.Elements values) {
+            return values.isPlainRow();
+        }
+        return form instanceof RowForm.Struct struct
                 && RecordShape.isPlain(struct.valueType())
                 && RowClass.isRowClass(struct.valueType())
                 && RowClass.of(struct.valueType()).properties().stream().allMatch(Property::hasPlainAccessors);

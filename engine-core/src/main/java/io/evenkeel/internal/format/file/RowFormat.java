@@ -1,10 +1,12 @@
 package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Encodes rows as the bytes of a file. Immutable; travels with the tasks. */
@@ -19,6 +21,11 @@ public interface RowFormat<T> extends Serializable {
     /** Returns the format for rows whose decimals are known to fit these types, which are found on demand. Called at the driver. */
     default RowFormat<T> withDecimalTypes(Supplier<DecimalTypes> types) {
         return this;
+    }
+
+    /** Returns the class or schema that all rows are declared to have. */
+    default Optional<RowClass> rowClass() {
+        return Optional.empty();
     }
 
     /** Returns whether it writes instants to timestamp columns. */

@@ -9,6 +9,7 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAccessor;
@@ -100,13 +101,22 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
 
     /** Returns a test of whether the row at an index is known to have the path of the row before it. */
     IntPredicate continues(SelectedRows rows) {
+        Schema schema = rows.schema();
+        if (schema != null && !columns.stream().allMatch(schema::has)) {
+            return row -> false;
+        }
         IntPredicate all = row -> true;
-        for (Property property : accessors(rows.type())) {
+        for (Property property : schema == null ? accessors(rows.type()) : columnsOf(schema)) {
             FieldValues values = new FieldValues(property);
             values.load(rows);
             all = all.and(values::repeats);
         }
         return all;
+    }
+
+    private List<Property> columnsOf(Schema schema) {
+        List<Property> all = RowClass.of(schema).properties();
+        return columns.stream().map(column -> all.get(schema.indexOf(column))).toList();
     }
 
     /** Returns the types of a row's partition values, except for those that go to the null directory. */

@@ -2,8 +2,12 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.record.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a batch that go to one file: a range of the positions that passed the filters. Confined to the task's thread. */
 public final class SelectedRows {
@@ -28,9 +32,26 @@ public final class SelectedRows {
         return new SelectedRows(rows, positions, from + start, from + end);
     }
 
-    /** Returns the class of the rows, which are records whose constructor and accessors only pass values on. */
+    /** Returns the class of the rows: {@code Row}, or a record whose constructor and accessors only pass values on. */
     public Class<?> type() {
-        return rows.records().shape().type();
+        return rows.records().form().valueType();
+    }
+
+    /** Returns whether a property is one of these rows, so that {@link FieldValues} can read it. */
+    public boolean has(Property property) {
+        Schema schema = schema();
+        return schema == null ? property.isOf(type()) : property.isOf(schema);
+    }
+
+    /** Returns the schema of the rows; null for records. */
+    @Nullable
+    Schema schema() {
+        return schemaOf(rows.records().form());
+    }
+
+    /** Returns the schema if a form is that of {@code Row}s; otherwise null. */
+    static @Nullable Schema schemaOf(RowForm form) {
+        return form instanceof RowForm.Elements values ? values.schema() : null;
     }
 
     /** Creates the row at an index. */

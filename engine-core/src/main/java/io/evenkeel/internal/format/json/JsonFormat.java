@@ -4,10 +4,12 @@ import io.evenkeel.internal.format.file.RowFormat;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.text.LineWriter;
 import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.text.Malformed;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,11 @@ public record JsonFormat<T>(
     /** Writes all fields. */
     public JsonFormat(Malformed malformed) {
         this(malformed, Set.of(), null, TimeFormats.NONE);
+    }
+
+    @Override
+    public Optional<RowClass> rowClass() {
+        return Optional.ofNullable(type).map(RowClass::of);
     }
 
     @Override
