@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
@@ -24,7 +25,7 @@ public final class Combiners {
         Optional<LongCombiner.Kind> kind = recognise(reduce);
         return kind.isPresent()
                 ? (Combiner<V, V>) (Combiner<?, ?>) new LongCombiner<Long>(kind.get())
-                : new ObjectCombiner<>(value -> value, reduce, reduce);
+                : new ObjectCombiner<>(SameValue.function(), reduce, reduce);
     }
 
     /** Returns a combiner that keeps the value with the largest {@linkplain Selection#rank rank}. */

@@ -53,9 +53,9 @@ public final class GroupTable {
         if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
             return several.accumulator(this::newStates);
         }
-        return !takesObjects && of instanceof ObjectCombiner<?, ?> own && own.add() instanceof Selection selection
-                ? new GroupedSelection(selection, codecs)
-                : of.accumulator();
+        Optional<Selection> selection =
+                !takesObjects && of instanceof ObjectCombiner<?, ?> own ? Selection.of(own) : Optional.empty();
+        return selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
     }
 
     public int size() {

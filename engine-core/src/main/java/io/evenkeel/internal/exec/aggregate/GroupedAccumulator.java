@@ -25,7 +25,7 @@ abstract class GroupedAccumulator<V, C> {
     abstract void add(int group, @Nullable V value) throws Exception;
 
     /** Starts a group with a partial state, which it may retain and modify. */
-    abstract void put(int group, @Nullable C state);
+    abstract void put(int group, @Nullable C state) throws Exception;
 
     /** Merges a partial state into a group. */
     abstract void merge(int group, @Nullable C state) throws Exception;
@@ -62,7 +62,7 @@ abstract class GroupedAccumulator<V, C> {
     }
 
     /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
-    void mergeAll(int[] groups, Batch states) {
+    void mergeAll(int[] groups, Batch states) throws Exception {
         throw new IllegalStateException("the states are not primitive");
     }
 

@@ -54,7 +54,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
-    void put(int group, Object @Nullable [] of) {
+    void put(int group, Object @Nullable [] of) throws Exception {
         for (int i = 0; i < parts.length; i++) {
             parts[i].accumulator().put(group, Objects.requireNonNull(of)[i]);
         }
@@ -128,7 +128,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
-    void mergeAll(int[] groups, Batch rows) {
+    void mergeAll(int[] groups, Batch rows) throws Exception {
         for (int i = 0; i < parts.length; i++) {
             parts[i].accumulator().mergeAll(groups, rows.part(i));
         }

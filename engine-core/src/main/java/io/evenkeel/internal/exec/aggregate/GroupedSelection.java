@@ -37,6 +37,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     /** Stands for a rank that cannot be computed. That matters only if its key has a second value. */
     private record Failed(Exception cause) {}
 
+    private final Selection selection;
     private final SerializableFunction<Object, Object> rank;
 
     /** Null if no value is skipped. */
@@ -73,6 +74,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private @Nullable RowProjection wholeRows;
 
     GroupedSelection(Selection selection, CodecRegistry codecs) {
+        this.selection = selection;
         this.rank = selection.rank();
         this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
         this.stored = new GroupRows(codecs);
@@ -88,18 +90,25 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     /** Returns whether a value replaces that of its group, which then has its rank. */
-    private boolean wins(int group, Object value) {
+    private boolean wins(int group, Object value) throws Exception {
         Object candidate;
         try {
             candidate = rank.apply(value);
         } catch (Exception e) {
             candidate = new Failed(e);
         }
-        if (group >= 0 && ORDER.compare(ranks.get(group), candidate) >= 0) {
+        if (group >= 0 && !replaces(candidate, ranks.get(group))) {
             return false;
         }
         ranks.set(id(group), candidate);
         return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the question is which argument it returns
+    private boolean replaces(Object candidate, Object best) throws Exception {
+        return selection instanceof Selection.Proven
+                ? selection.apply(best, candidate) != best
+                : ORDER.compare(best, candidate) < 0;
     }
 
     /** Does the same for an {@link Selection.Extreme}. The whole value is created only if its rank is better. */
@@ -122,12 +131,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
-    void create(int group, @Nullable Object value) {
+    void create(int group, @Nullable Object value) throws Exception {
         add(~group, value);
     }
 
     @Override
-    void add(int group, @Nullable Object value) {
+    void add(int group, @Nullable Object value) throws Exception {
         if (extreme == null ? wins(group, value) : wins(group, copiedRank(value), null, 0)) {
             keep(id(group), value);
         } else if (group < 0) {
@@ -140,12 +149,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
-    void put(int group, @Nullable Object state) {
+    void put(int group, @Nullable Object state) throws Exception {
         create(group, state);
     }
 
     @Override
-    void merge(int group, @Nullable Object state) {
+    void merge(int group, @Nullable Object state) throws Exception {
         add(group, state);
     }
 
@@ -204,7 +213,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
-    void mergeAll(int[] groups, Batch states) {
+    void mergeAll(int[] groups, Batch states) throws Exception {
         if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
             view = new BatchView(states.rowType(), true);
         }
@@ -226,7 +235,8 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             int[] positions,
             int[] groups,
             int size,
-            IntConsumer onFailure) {
+            IntConsumer onFailure)
+            throws Exception {
         flush();
         if (values.records() != analysed) {
             analysed = values.records();
@@ -246,7 +256,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
                         ? wins(groups[row], value)
                         : wins(groups[row], value == null ? null : ((Pair<?, ?>) value).key(), whole, position);
                 count += wins ? 1 : 0;
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 onFailure.accept(row);
                 throw e;
             }

@@ -46,7 +46,7 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         }
 
         @Override
-        void create(int group, @Nullable Object value) {
+        void create(int group, @Nullable Object value) throws Exception {
             put(group, value);
         }
 
@@ -56,7 +56,7 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         }
 
         @Override
-        void put(int group, @Nullable Object state) {
+        void put(int group, @Nullable Object state) throws Exception {
             states.put(group, state);
         }
 
@@ -98,7 +98,7 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         }
 
         @Override
-        void mergeAll(int[] groups, Batch partial) {
+        void mergeAll(int[] groups, Batch partial) throws Exception {
             states.mergeAll(groups, partial);
         }
 

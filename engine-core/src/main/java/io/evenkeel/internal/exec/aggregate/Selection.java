@@ -3,14 +3,77 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A reduce function that returns the value with the better rank, and the first one if they are equal. Immutable. */
+/** A reduce function that returns one of its two values, going by their ranks. Immutable. */
 public sealed interface Selection extends SerializableBiFunction<Object, Object, Object> {
 
-    /** Returns a pure function whose results are immutable and comparable, or null, which is smallest. */
+    /**
+     * Returns a pure function whose results are immutable. Except for {@link Proven}, they are comparable or null, which is
+     * smallest, and the first of two equal ones wins.
+     */
     SerializableFunction<Object, Object> rank();
+
+    /** Returns the selection that a combiner makes, if it is known to be one. */
+    @SuppressWarnings("ReferenceEquality") // one function object both adds and merges
+    static Optional<Selection> of(ObjectCombiner<?, ?> combiner) {
+        if (combiner.add() instanceof Selection selection) {
+            return Optional.of(selection);
+        }
+        return combiner.create() instanceof SameValue && (Object) combiner.add() == combiner.merge()
+                ? Proven.of(combiner.add())
+                : Optional.empty();
+    }
+
+    /**
+     * A user's function that is proven to be pure and to return one of its arguments, such as {@code (a, b) ->
+     * a.time().isAfter(b.time()) ? a : b}. A rank is a value with at least the components that the function inspects.
+     */
+    record Proven(SerializableFunction<Object, Object> rank, SerializableBiFunction<Object, Object, Object> function)
+            implements Selection {
+
+        /** Records without strings are left out: they are stored in words anyway, or are small. */
+        @SuppressWarnings("unchecked") // values are what the user's types say
+        private static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
+            Analysis analysis = LambdaAnalyzer.analyze(function, null);
+            if (!analysis.isPure()
+                    || analysis.consumed().isAll()
+                    || !(analysis.result() instanceof Value.Input argument)
+                    || !argument.path().isEmpty()
+                    || !isImmutableRecord(argument.type())
+                    || componentTypes(argument.type()).noneMatch(String.class::equals)) {
+                return Optional.empty();
+            }
+            return Optional.of(new Proven(
+                    new SomeParts(analysis.consumed()), (SerializableBiFunction<Object, Object, Object>) function));
+        }
+
+        private static boolean isImmutableRecord(Class<?> record) {
+            return record.isRecord()
+                    && RecordShape.isPlain(record)
+                    && componentTypes(record)
+                            .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type));
+        }
+
+        private static Stream<Class<?>> componentTypes(Class<?> record) {
+            return RecordShape.of(record).components().stream().map(RecordShape.Component::type);
+        }
+
+        @Override
+        public Object apply(Object first, Object next) throws Exception {
+            return function.apply(first, next);
+        }
+    }
 
     /** Selects the value that arrives first. */
     record First() implements Selection {

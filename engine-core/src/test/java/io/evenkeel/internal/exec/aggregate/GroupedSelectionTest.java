@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.config.Configuration;
+import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.record.Pair;
@@ -64,8 +65,51 @@ final class GroupedSelectionTest {
         });
     }
 
+    private static Combiner<Object, Object> reducing(SerializableBiFunction<Version, Version, Version> function) {
+        return Combiners.untyped(Combiners.reducing(function));
+    }
+
     @Test
-    void replacedRowsAreFreed() {
+    void functionsThatReturnAnArgumentKeepItInColumns() {
+        List<Combiner<Object, Object>> combiners = List.of(
+                reducing((a, b) -> a.time().isAfter(b.time()) ? a : b),
+                reducing((a, b) -> a.time().isBefore(b.time()) ? b : a),
+                reducing((a, b) -> a.text().length() <= b.text().length() ? a : b),
+                reducing((a, b) -> b));
+        Seeds.each("GroupedSelectionTest#functionsThatReturnAnArgumentKeepItInColumns", 2, seed -> {
+            Random random = new Random(seed);
+            int keys = random.nextBoolean() ? 300 : 20_000;
+            List<Pair<Object, Object>> rows = IntStream.range(0, 12_000)
+                    .mapToObj(row -> new Pair<Object, Object>(
+                            random.nextInt(keys),
+                            new Version(
+                                    Instant.ofEpochSecond(random.nextInt(4)), "é".repeat(random.nextInt(60)) + row)))
+                    .toList();
+            for (Combiner<Object, Object> combiner : combiners) {
+                assertThat(new GroupTable(combiner, codecs).isColumnar()).isTrue();
+                try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+                    assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
+                }
+                try (AggregationScene scene = new AggregationScene(temp, 1 << 20, random, 700)) {
+                    assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
+                    assertThat(scene.spills()).isPositive();
+                }
+            }
+        });
+    }
+
+    @Test
+    void otherFunctionsKeepObjects() {
+        assertThat(List.of(
+                        reducing((a, b) -> a.time().isAfter(b.time()) ? a : new Version(b.time(), a.text())),
+                        reducing((a, b) -> a.time().equals(b.time()) ? null : a),
+                        reducing((a, b) -> a.time().isAfter(Instant.now()) ? a : b),
+                        reducing((a, b) -> a.equals(b) ? a : b)))
+                .noneMatch(combiner -> new GroupTable(combiner, codecs).isColumnar());
+    }
+
+    @Test
+    void replacedRowsAreFreed() throws Exception {
         GroupedSelection states = new GroupedSelection(new Selection.Largest(text -> text, null), codecs);
         states.resize(1);
         states.create(0, "");
