@@ -23,7 +23,7 @@ public final class FieldValues {
 
     private final Property property;
 
-    /** The meaningless result of prefetching, which is stored so that the JIT keeps the loads. */
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private int prefetched;
 
     private @Nullable SelectedRows rows;
