@@ -91,6 +91,11 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
         Optional<String> text = text(value, column);
         if (text.isEmpty()) {
             name.append(PathColumn.NOTHING);
+        } else if (text.get().codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a value of the partition column '" + column + "' has an unpaired surrogate, such as half an emoji"
+                            + " left by substring, which the name of a directory cannot hold");
         } else if (text.get().equals(PathColumn.NOTHING)) {
             name.append("%5F").append(PathColumn.NOTHING, 1, PathColumn.NOTHING.length());
         } else {

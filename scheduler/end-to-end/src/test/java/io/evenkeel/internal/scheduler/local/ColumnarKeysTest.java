@@ -97,6 +97,16 @@ class ColumnarKeysTest {
     }
 
     @Test
+    void aPartitionValueWithHalfACharacterIsRefused() {
+        Dataset<Sale> cut = cluster.session().of(List.of(new Sale(1, "😀".substring(0, 1), null, true, 0)));
+
+        assertThatThrownBy(() -> cut.writeCsv(directory.resolve("out").toString())
+                        .partitionBy("shop")
+                        .saveRecords(Sale.class))
+                .hasMessageContaining("the partition column 'shop' has an unpaired surrogate");
+    }
+
+    @Test
     void pairsWithMutableValuesAreReducedByTheirKeys() {
         assertThat(sales.filter(sale -> sale.id() % 3 != 0)
                         .mapToPair(sale -> Pair.of(Pair.of(sale.shop(), sale.day()), new long[] {sale.id()}))
