@@ -4,8 +4,10 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.perf.everyday.Tables.Account;
 import io.evenkeel.perf.everyday.Tables.Change;
+import io.evenkeel.perf.everyday.Tables.Customer;
 import io.evenkeel.perf.everyday.Tables.Order;
 import io.evenkeel.perf.everyday.Tables.Payment;
+import io.evenkeel.perf.everyday.Tables.Sale;
 import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -28,6 +30,39 @@ final class EtlJobs {
             @Decimal(precision = 18, scale = 2) BigDecimal amount,
             @Nullable String coupon,
             LocalDate day) {}
+
+    record WideSale(
+            long id,
+            LocalDate day,
+            @Decimal(precision = 18, scale = 2) BigDecimal net,
+            String name,
+            String country) {}
+
+    static Dataset<WideSale> wideSales(Inputs inputs) {
+        return inputs.read(Table.SALES, Sale.class)
+                .join(
+                        inputs.read(Table.CUSTOMERS, Customer.class),
+                        Sale::customer,
+                        Customer::id,
+                        (sale, customer) ->
+                                new WideSale(sale.id(), sale.day(), net(sale), customer.name(), customer.country()));
+    }
+
+    private static BigDecimal net(Sale sale) {
+        BigDecimal gross = sale.price().multiply(BigDecimal.valueOf(sale.quantity()));
+        return sale.discount() == null ? gross : gross.subtract(sale.discount());
+    }
+
+    /** Keeps the newest version of each account. */
+    static Dataset<Account> newestAccounts(Inputs inputs) {
+        return inputs.read(Table.CHANGES, Change.class)
+                .map(change ->
+                        new Account(change.id(), change.name(), change.email(), change.balance(), change.updated()))
+                .union(inputs.read(Table.ACCOUNTS, Account.class))
+                .keyBy(Account::id)
+                .reduceByKey((one, other) -> one.updated().isAfter(other.updated()) ? one : other)
+                .values();
+    }
 
     /** Applies the last change of each account to a snapshot. */
     static Dataset<Account> upsert(Inputs inputs) {

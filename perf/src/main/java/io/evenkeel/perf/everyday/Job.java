@@ -79,7 +79,11 @@ public final class Job<R> {
                 "journeys",
                 "daily-turnover",
                 "distinct-pairs",
-                "enrichment");
+                "enrichment",
+                "monthly-revenue",
+                "newest-accounts",
+                "wide-sales",
+                "partition-events");
     }
 
     /** Returns a job, without loading the classes of the others. */
@@ -125,6 +129,12 @@ public final class Job<R> {
             case "daily-turnover" -> of(name, ReportJobs.Turnover.class, ReportJobs::dailyTurnover, Table.PAYMENTS);
             case "distinct-pairs" -> of(name, ReportJobs.Seen.class, ReportJobs::distinctPairs, Table.EVENTS);
             case "enrichment" -> of(name, ReportJobs.Named.class, ReportJobs::enrichment, Table.SALES, Table.CUSTOMERS);
+            case "monthly-revenue" -> of(name, SalesJobs.Month.class, SalesJobs::monthlyRevenue, Table.SALES);
+            case "newest-accounts" -> of(name, Account.class, EtlJobs::newestAccounts, Table.ACCOUNTS, Table.CHANGES);
+            case "wide-sales" -> of(name, EtlJobs.WideSale.class, EtlJobs::wideSales, Table.SALES, Table.CUSTOMERS);
+            case "partition-events" ->
+                of(name, Event.class, inputs -> inputs.read(Table.EVENTS, Event.class), Table.EVENTS)
+                        .writing(FileFormat.PARQUET, "country");
             default -> throw new IllegalArgumentException("there is no job " + name);
         };
     }

@@ -7,8 +7,10 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.perf.everyday.Tables.Customer;
 import io.evenkeel.perf.everyday.Tables.Product;
 import io.evenkeel.perf.everyday.Tables.Sale;
+import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import org.jspecify.annotations.Nullable;
 
 /** Jobs on a star schema. Stateless. */
@@ -104,5 +106,14 @@ final class SalesJobs {
                     return new Line(
                             sale.id(), sale.day(), row.right().name(), sale.quantity(), sale.price(), sale.discount());
                 });
+    }
+
+    record Month(String month, BigDecimal revenue) {}
+
+    static Dataset<Month> monthlyRevenue(Inputs inputs) {
+        return inputs.read(Table.SALES, Sale.class)
+                .mapToPair(sale -> Pair.of(YearMonth.from(sale.day()).toString(), sale.price()))
+                .reduceByKey(BigDecimal::add)
+                .map(month -> new Month(month.key(), month.value()));
     }
 }

@@ -163,6 +163,19 @@ final class EverydayQueries {
                 SELECT sales.id, day, price, name
                 FROM sales LEFT JOIN customers ON customer = customers.id AND country <> 'DE' WHERE discount IS NOT NULL
                 """;
+            case "monthly-revenue" ->
+                "SELECT substring(CAST(day AS STRING), 1, 7) AS month, sum(price) AS revenue FROM sales GROUP BY 1";
+            case "newest-accounts" -> """
+                SELECT id, name, email, balance, updated
+                FROM (SELECT *, row_number() OVER (PARTITION BY id ORDER BY updated DESC) AS n
+                  FROM (SELECT id, name, email, balance, updated FROM changes UNION ALL SELECT * FROM accounts))
+                WHERE n = 1
+                """;
+            case "wide-sales" -> """
+                SELECT sales.id, day, CAST(price * quantity - coalesce(discount, 0) AS DECIMAL(18, 2)) AS net, name, country
+                FROM sales JOIN customers ON customer = customers.id
+                """;
+            case "partition-events" -> "SELECT * FROM events";
             default -> throw new IllegalArgumentException("there is no query for the job " + job);
         };
     }
