@@ -104,8 +104,8 @@ final class Projection {
         computes = true;
         computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
         boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
-        Class<?> known =
-                value instanceof Value.Choice ? value.type() : Primitives.unbox(value.type()); // it may be null
+        boolean mayBeNull = value instanceof Value.Choice;
+        Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
         return new Column(COMPUTED, isKnown ? known : declared);
     }
 

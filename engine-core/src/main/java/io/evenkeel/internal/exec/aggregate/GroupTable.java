@@ -9,6 +9,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public final class GroupTable {
     private final RowTypeMatcher keyTypeMatcher = new RowTypeMatcher();
     private final int[] groups = new int[Batch.MAX_ROWS];
     private int[] lengths = {};
+
+    /** The states are renewed after each flush, which must not analyse their functions again. */
+    private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<Selection>> selections = new IdentityHashMap<>(2);
 
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
@@ -53,8 +57,9 @@ public final class GroupTable {
         if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
             return several.accumulator(this::newStates);
         }
-        Optional<Selection> selection =
-                !takesObjects && of instanceof ObjectCombiner<?, ?> own ? Selection.of(own) : Optional.empty();
+        Optional<Selection> selection = !takesObjects && of instanceof ObjectCombiner<?, ?> own
+                ? selections.computeIfAbsent(own, Selection::of)
+                : Optional.empty();
         return selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
     }
 

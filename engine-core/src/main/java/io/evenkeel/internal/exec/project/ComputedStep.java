@@ -57,7 +57,10 @@ final class ComputedStep {
                 .filter(step -> step.computesEachRow || step.memo != null);
     }
 
-    /** Returns the mapped rows at the same positions; null if the step does not pay any more, or a function failed, as it will again row by row. */
+    /**
+     * Returns the mapped rows at the same positions. Returns null if the step does not pay any more, or if a function
+     * failed, as it will again row by row.
+     */
     @Nullable
     ColumnRows apply(ColumnRows rows) {
         if (rows.size() > Batch.MAX_ROWS) {

@@ -50,8 +50,8 @@ public final class RowProjection {
     }
 
     /**
-     * Returns the projection to the keys of mapped rows, if the last step creates pairs, copies their keys from columns, and {@code key} selects these.
-     * The caller must still run that step, which may fail.
+     * Returns the projection to the keys of mapped rows, if the last step creates pairs, copies their keys from columns,
+     * and {@code key} selects these. The caller must still run that step, which may fail.
      */
     public static Optional<RowProjection> ofMappedKeys(ColumnRows rows, SerializableFunction<Object, Object> key) {
         if (!rows.isMapped()) {
