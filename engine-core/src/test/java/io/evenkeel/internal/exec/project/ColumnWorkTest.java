@@ -299,6 +299,13 @@ class ColumnWorkTest {
         for (int at = 0; at < rows.size(); at++) {
             assertThat(computed.row(at)).isEqualTo(function.apply(rows.row(at)));
         }
+        SerializableFunction<Object, Object> memoized =
+                of(row -> new Pair<>(row.word().trim(), row));
+        ColumnRows trimmed = mapped(rows, memoized);
+        assertThat(trimmed.isMapped()).isFalse();
+        for (int at = 0; at < rows.size(); at++) {
+            assertThat(trimmed.row(at)).isEqualTo(memoized.apply(rows.row(at)));
+        }
         assertThat(mapped(rows, of(row -> 1 / (row.number() - 3))).isMapped())
                 .as("what fails is left to fail at its row")
                 .isTrue();
@@ -313,7 +320,6 @@ class ColumnWorkTest {
                 of(row -> row.number() + System.nanoTime()),
                 of(row -> row.number() == 3 ? row : row.word()),
                 of(row -> new Own(row.number())),
-                of(row -> new Pair<>(row.word().trim(), row)),
                 row -> {
                     seen.add(row);
                     return row;
