@@ -412,6 +412,28 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- Modules that every job loads declare it: see Prelinker. Newer versions need Maven 3.9. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+          <executions>
+            <execution>
+              <id>prelink</id>
+              <phase>package</phase>
+              <goals>
+                <goal>java</goal>
+              </goals>
+              <configuration>
+                <mainClass>io.evenkeel.internal.prelink.PrelinkJar</mainClass>
+                <classpathScope>compile</classpathScope>
+                <arguments>
+                  <argument>${project.artifact.file.path}</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>

@@ -32,6 +32,8 @@ final class PackageTable {
         "stats: codec error function id",
         "command:",
         "codec.compression:",
+        // run by the build
+        "prelink: codec",
         // resources of an executor
         "codec: config " + BASE,
         "shuffle.sketch: codec config " + BASE,

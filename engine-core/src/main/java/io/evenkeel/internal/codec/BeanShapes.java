@@ -39,7 +39,7 @@ final class BeanShapes {
         if (depth > MAX_DEPTH
                 || type.isRecord()
                 || Modifier.isAbstract(type.getModifiers())
-                || type.isHidden()
+                || Prelinked.isLambda(type)
                 || ClassTraits.isOfJdk(type)
                 || type.isAnnotationPresent(DefaultSerializer.class)
                 || KryoSerializable.class.isAssignableFrom(type)

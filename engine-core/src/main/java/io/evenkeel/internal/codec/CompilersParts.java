@@ -9,12 +9,14 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * What of a record class is the compiler's, which reflection can't tell; nothing where the class file can't be read. Immutable.
  *
- * @param equality whether {@code equals} and {@code hashCode} consist of one call to {@code java.lang.runtime.ObjectMethods}
+ * @param equality whether {@code equals} and {@code hashCode} consist of one call to {@code java.lang.runtime.ObjectMethods},
+ *     or to its {@linkplain Prelinked prelinked} form
  * @param constructor whether the canonical constructor does nothing but assign each component
  */
 record CompilersParts(boolean equality, boolean constructor) {
@@ -27,8 +29,7 @@ record CompilersParts(boolean equality, boolean constructor) {
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         String constructor = MethodType.methodType(void.class, types).toMethodDescriptorString();
         return new CompilersParts(
-                isOneDynamicCall(record, "equals", "(Ljava/lang/Object;)Z")
-                        && isOneDynamicCall(record, "hashCode", "()I"),
+                isGenerated(record, "equals", "(Ljava/lang/Object;)Z") && isGenerated(record, "hashCode", "()I"),
                 onlyAssigns(instructions(record, "<init>", constructor), components));
     }
 
@@ -40,12 +41,16 @@ record CompilersParts(boolean equality, boolean constructor) {
                 .toList();
     }
 
-    private static boolean isOneDynamicCall(Class<?> record, String name, String descriptor) {
+    private static boolean isGenerated(Class<?> record, String name, String descriptor) {
         List<AbstractInsnNode> code = instructions(record, name, descriptor);
-        return code.size() >= 2
-                && code.size() <= 4
-                && code.get(code.size() - 2) instanceof InvokeDynamicInsnNode call
-                && call.bsm.getOwner().equals(OBJECT_METHODS);
+        return code.size() >= 2 && code.size() <= 4 && callsGeneratedCode(code.get(code.size() - 2), name);
+    }
+
+    private static boolean callsGeneratedCode(AbstractInsnNode instruction, String method) {
+        return instruction instanceof InvokeDynamicInsnNode dynamic
+                ? dynamic.bsm.getOwner().equals(OBJECT_METHODS)
+                : instruction instanceof MethodInsnNode call
+                        && call.name.equals(method + Prelinked.RECORD_METHOD_SUFFIX);
     }
 
     /** Whether it calls the constructor above, then loads and stores each component in turn, and returns. */

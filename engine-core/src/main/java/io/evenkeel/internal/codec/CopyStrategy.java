@@ -132,7 +132,7 @@ record CopyStrategy(
     }
 
     private static boolean isHandle(Class<?> type) {
-        return type.isHidden()
+        return Prelinked.isLambda(type)
                 || Detachable.class.isAssignableFrom(type)
                 || type.getPackageName().equals("io.evenkeel.broadcast")
                 || isAccumulator(type);

@@ -143,7 +143,7 @@ final class LosslessKryo extends EngineKryo {
     @Override
     @SuppressWarnings("rawtypes") // as Kryo declares it
     public boolean isClosure(Class type) {
-        return super.isClosure(type) || Proxy.isProxyClass(type);
+        return super.isClosure(type) || (type.isSynthetic() && Prelinked.isLambda(type)) || Proxy.isProxyClass(type);
     }
 
     @Override
