@@ -6,10 +6,12 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
+import io.evenkeel.internal.lambda.Value.Closure;
 import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Cursor;
+import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
-import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
@@ -17,10 +19,12 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -92,6 +96,7 @@ final class Calls {
         }
         if (target == null) {
             Value modelled = findings.modelled(resolved, arguments);
+            modelled = modelled != null ? modelled : forEach(resolved, arguments);
             return modelled != null ? modelled : jdk.onUnknownReceiver(resolved, arguments);
         } else if (receiver instanceof Captured function && target.getDeclaringClass() == function.type()) {
             List<Value> rest = arguments.subList(1, arguments.size());
@@ -117,32 +122,64 @@ final class Calls {
                 || ConstantClasses.isValue(type);
     }
 
-    /** Does what the class generated for a lambda does: adapts the arguments and calls the implementation. */
     private Value lambda(SerializedLambda lambda, Class<?> context, List<Value> passed) {
-        Class<?> owner = ClassFiles.load(lambda.getImplClass(), context);
-        MethodType type = ClassFiles.methodType(lambda.getImplMethodSignature(), context);
-        MethodType instantiated = ClassFiles.methodType(lambda.getInstantiatedMethodType(), context);
-        int kind = lambda.getImplMethodKind();
-        boolean hasReceiver =
-                kind != MethodHandleInfo.REF_invokeStatic && kind != MethodHandleInfo.REF_newInvokeSpecial;
-        MethodType expected = hasReceiver ? type.insertParameterTypes(0, owner) : type;
-        List<Value> arguments = new ArrayList<>();
+        LambdaTarget target = LambdaTarget.of(lambda, context);
+        List<Value> captured = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
-            arguments.add(findings.captured(lambda.getCapturedArg(i), expected.parameterType(i)));
+            captured.add(findings.captured(lambda.getCapturedArg(i), target.operand(i)));
         }
+        return lambda(target, captured, passed);
+    }
+
+    /** Does what the class generated for a lambda does: adapts the arguments and calls the implementation. */
+    @CanIgnoreReturnValue
+    private Value lambda(LambdaTarget target, List<Value> captured, List<Value> passed) {
+        List<Value> arguments = new ArrayList<>(captured);
         for (int i = 0; i < passed.size(); i++) {
-            Value argument = values.convert(passed.get(i), instantiated.parameterType(i));
-            arguments.add(values.convert(argument, expected.parameterType(arguments.size())));
+            Value argument = values.convert(passed.get(i), target.instantiated().parameterType(i));
+            arguments.add(values.convert(argument, target.operand(arguments.size())));
         }
-        if (kind == MethodHandleInfo.REF_newInvokeSpecial) {
-            return construct(owner, type, arguments);
+        return target.isConstructor()
+                ? construct(target.owner(), target.type(), arguments)
+                : invoke(target.opcode(), target.owner(), target.name(), target.type(), arguments);
+    }
+
+    /**
+     * Interprets the creation of a lambda. Unknown code may call it later with any arguments and read all of its result,
+     * but reaches the captured values only through its body.
+     */
+    private Value closure(LambdaTarget target, Class<?> type, List<Value> operands) {
+        findings.unknown("creates a lambda", List.of(), type);
+        List<Value> captured = new ArrayList<>();
+        for (Value operand : operands) {
+            Class<?> declared = target.operand(captured.size());
+            captured.add(declared.isPrimitive() ? values.convert(operand, declared) : operand);
         }
-        int opcode = switch (kind) {
-            case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
-            case MethodHandleInfo.REF_invokeSpecial -> Opcodes.INVOKESPECIAL;
-            default -> Opcodes.INVOKEVIRTUAL;
-        };
-        return invoke(opcode, owner, lambda.getImplMethodName(), type, arguments);
+        if (captured.stream().anyMatch(value -> !value.reads(PartsRead.ALL).equals(PartsRead.NOTHING))) {
+            List<Value> unknown = target.instantiated().parameterList().stream()
+                    .<Value>map(Computed::new)
+                    .toList();
+            findings.consume(lambda(target, captured, unknown));
+        }
+        return new Closure(type, target, captured);
+    }
+
+    /** Interprets {@code forEach} on a part of the input, or {@code forEachRemaining} on its iterator; null for other calls. */
+    private @Nullable Value forEach(Method method, List<Value> arguments) {
+        Input iterable = null;
+        if (method.getDeclaringClass() == Iterable.class && method.getName().equals("forEach")) {
+            iterable = arguments.get(0) instanceof Input input ? input : null;
+        } else if (method.getDeclaringClass() == Iterator.class
+                && method.getName().equals("forEachRemaining")) {
+            iterable = arguments.get(0) instanceof Cursor cursor ? cursor.iterable() : null;
+        }
+        if (iterable == null || !(arguments.get(1) instanceof Closure action)) {
+            return null;
+        }
+        Input element = iterable.part(PartsRead.EACH, Object.class);
+        findings.inspect(element);
+        lambda(action.target(), action.captured(), List.of(element));
+        return new Computed(void.class);
     }
 
     /** Returns the object that a constructor builds. */
@@ -177,7 +214,9 @@ final class Calls {
         if (findings.harmless != null) {
             findings.harmless.passes(arguments);
         }
-        return jdk.dynamic(call, context, result, arguments);
+        return LambdaTarget.of(call, context)
+                .map(target -> closure(target, result, arguments))
+                .orElseGet(() -> jdk.dynamic(call, context, result, arguments));
     }
 
     private Value direct(Method target, List<Value> arguments) {

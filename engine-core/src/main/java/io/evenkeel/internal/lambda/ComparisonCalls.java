@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Decision.Match;
 import io.evenkeel.internal.lambda.Decision.Matches;
 import io.evenkeel.internal.lambda.Decision.Other;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +52,11 @@ final class ComparisonCalls {
             "isEqual", sign -> sign == 0,
             "equals", sign -> sign == 0);
 
+    private static final Set<Class<?>> IN_LIST_TYPES = Set.of(String.class, Integer.class, Long.class);
+
+    /** Each constant costs a pass over the column, and a path of the analysis. */
+    private static final int MAX_IN_LIST = 10;
+
     private final PredicatePath path;
 
     ComparisonCalls(PredicatePath path) {
@@ -64,6 +71,14 @@ final class ComparisonCalls {
         boolean isStatic = Modifier.isStatic(method.getModifiers());
         if (isStatic && ORDERED.contains(owner) && owner != String.class && FACTORIES.contains(name)) {
             return create(method, arguments);
+        } else if (isStatic && (owner == Set.class || owner == List.class) && name.equals("of")) {
+            return create(method, arguments);
+        } else if (name.equals("contains")
+                && arguments.size() == 2
+                && arguments.get(0) instanceof Captured captured
+                && captured.object() instanceof Collection<?> constants
+                && ConstantClasses.isHolder(captured.type())) {
+            return isAmong(arguments.get(1), constants);
         } else if (arguments.size() == 2
                 && (isStatic ? owner == Objects.class && name.equals("equals") : ORDERED.contains(owner))) {
             Value related = relate(name, arguments.get(0), arguments.get(1));
@@ -119,6 +134,29 @@ final class ComparisonCalls {
             return null;
         }
         return truth(path.holds(new Decision.Related(value, other, Decision.sides(condition))));
+    }
+
+    /** Interprets SQL's {@code IN}: a string or integer of the row is compared with each of a few constants of its class. */
+    private @Nullable Value isAmong(Value operand, Collection<?> constants) {
+        InputShape part = path.shapeOf(operand);
+        Class<?> type = operand.type();
+        if (part == null
+                || !IN_LIST_TYPES.contains(type)
+                || Primitives.box(part.valueType()) != type
+                || constants.size() > MAX_IN_LIST
+                || !constants.stream().allMatch(type::isInstance)
+                || path.findings.isNullable(operand)) {
+            return null;
+        }
+        for (Object constant : constants) {
+            boolean isEqual = constant instanceof Number number
+                    ? path.holds(new Decision.Compared(part, number.longValue(), Decision.EQUAL))
+                    : truth(true).equals(binary("equals", operand, new Captured(constant)));
+            if (isEqual) {
+                return truth(true);
+            }
+        }
+        return truth(false);
     }
 
     /** Interprets a call that relates a part of the row to a constant of its class. */

@@ -9,6 +9,7 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
 import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ public final class LambdaAnalyzer {
     }
 
     /**
-     * Analyses a function, each of whose arguments is a row.
+     * Analyses a function whose arguments are rows, except for the consumer that {@code mapMulti} passes.
      *
      * @param rows what is known about the rows; null if nothing is
      */
@@ -110,7 +111,9 @@ public final class LambdaAnalyzer {
         if (implemented.size() != 1) {
             return Analysis.opaque("does not implement exactly one function interface");
         }
-        return analyze(function, implemented.get(0), rowsFor(implemented.get(0)), rows);
+        Class<?> type = implemented.get(0);
+        boolean takesConsumer = type == SerializableBiConsumer.class;
+        return analyze(function, type, takesConsumer ? List.of(Input.ROW, Computed.UNKNOWN) : rowsFor(type), rows);
     }
 
     private static List<Value> rowsFor(Class<?> type) {

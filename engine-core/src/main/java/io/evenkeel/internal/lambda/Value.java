@@ -127,6 +127,23 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     }
 
     /**
+     * A lambda that the analysed function creates. What its body reads of the captured values already counts as read.
+     *
+     * @param type the functional interface
+     */
+    record Closure(Class<?> type, LambdaTarget target, List<Value> captured) implements Value {
+
+        public Closure {
+            captured = List.copyOf(captured);
+        }
+
+        @Override
+        public int weight() {
+            return 1 + captured.stream().mapToInt(Value::weight).sum();
+        }
+    }
+
+    /**
      * The function object, an object that it holds, or a string constant; on a {@link PredicatePath} any constant.
      * Compared by identity, so that no user code runs.
      */

@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
+import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
@@ -175,6 +176,8 @@ final class RequiredColumns {
         } else if (operator instanceof FilterOperator<?> filter) {
             return ofRows.and(readBy(filter.predicate()));
         } else if (operator instanceof FlatMapOperator<?, ?> map) {
+            return readBy(map.function());
+        } else if (operator instanceof MapMultiOperator<?, ?> map) {
             return readBy(map.function());
         }
         if (operator instanceof TopOperator) {

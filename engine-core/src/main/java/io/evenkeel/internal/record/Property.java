@@ -114,6 +114,11 @@ public final class Property {
         return mapping;
     }
 
+    /** Returns the erasure of its declared type. It must be a property of a class. */
+    public Class<?> declaredClass() {
+        return members().erasure();
+    }
+
     /** Returns its declared type, for messages. */
     public String typeName() {
         return schema != null

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * nullable  0 for null, or 2 if nulls come last; otherwise 1 and the value
  * number    8 bytes for each word, big-endian, with the sign flipped; also dates, times, UUIDs and enums
  * string    c + 1 for each char below 0xFE, otherwise 0xFF and two bytes; then 0
- * decimal   0 for negative, 1 for zero, 2 for positive; the exponent and the digits, inverted if negative
+ * decimal   0x80 for zero; otherwise 0xC0 plus the exponent (8 more bytes if that is large), n + 1 for each pair of
+ *           digits, then 0; all inverted if negative. So a 64-bit prefix holds at least 12 digits.
  * record    its components
  * </pre>
  *
@@ -38,6 +39,10 @@ final class KeyNormalizer {
     }
 
     private static final int WIDE_CHAR = 0xFF;
+
+    private static final int ZERO = 0x80;
+    private static final int NO_EXPONENT = 0xC0;
+    private static final int MAX_SHORT_EXPONENT = 60;
 
     private final Writer writer;
 
@@ -205,17 +210,26 @@ final class KeyNormalizer {
     }
 
     private static void writeDecimal(int signum, String digits, int scale, ByteWriter out) {
-        out.writeByte(signum + 1);
         if (signum == 0) {
+            out.writeByte(ZERO);
             return;
         }
         int start = out.position();
+        long exponent = (long) digits.length() - scale;
+        if (Math.abs(exponent) <= MAX_SHORT_EXPONENT) {
+            out.writeByte(NO_EXPONENT + (int) exponent);
+        } else {
+            out.writeByte(NO_EXPONENT + Long.signum(exponent) * (MAX_SHORT_EXPONENT + 1));
+            writeWord(exponent ^ Long.MIN_VALUE, out);
+        }
         int length = digits.length();
         while (digits.charAt(length - 1) == '0') {
             length--;
         }
-        writeWord(((long) digits.length() - scale) ^ Long.MIN_VALUE, out);
-        writeChars(digits.substring(0, length), out);
+        for (int i = 0; i < length; i += 2) {
+            out.writeByte(1 + 10 * (digits.charAt(i) - '0') + (i + 1 < length ? digits.charAt(i + 1) - '0' : 0));
+        }
+        out.writeByte(0);
         if (signum < 0) {
             invert(out, start);
         }

@@ -145,7 +145,7 @@ final class SortKeys {
         return decoded[key];
     }
 
-    /** Returns a pair of words for each key, in a stable order. The second word is the key's index, and the first is undefined. */
+    /** Returns a pair of words for each key, in a stable order. The second word is the key's index; equal keys have the same first. */
     long[] sort() {
         long[] pairs = new long[2 * size];
         for (int key = 0; key < size; key++) {
@@ -176,7 +176,7 @@ final class SortKeys {
                     : comparedOffsets[first + 1] - comparedOffsets[first] > depth + Long.BYTES;
             if (end - start >= MIN_REFINED && depth < MAX_DEPTH && continues) {
                 sort(pairs, work, start, end, depth + Long.BYTES);
-            } else if (end - start > 1) {
+            } else if (end - start > 1 && (continues || normalizer == null)) { // normalized keys that end are equal
                 PointerSort.sort(pairs, start, end, work, ties);
             }
         }
@@ -200,7 +200,8 @@ final class SortKeys {
         for (int i = 1; i < size; i++) {
             int previous = (int) pairs[2 * i - 1];
             int key = (int) pairs[2 * i + 1];
-            ranks[key] = ranks[previous] + (compare(previous, this, key) == 0 ? 0 : 1);
+            boolean isEqual = pairs[2 * i] == pairs[2 * i - 2] && compare(previous, this, key) == 0;
+            ranks[key] = ranks[previous] + (isEqual ? 0 : 1);
         }
         return ranks;
     }

@@ -13,7 +13,11 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +124,23 @@ class DecisionTest {
                 .isEqualTo("(amount null ? U : (amount = 0.50 ? (other ? T : F) : F))");
         assertThat(of(sale -> sale.id() > 0 && sale.day().isBefore(LocalDate.parse("never"))))
                 .isEqualTo("(id <= 0 ? F : U)");
+    }
+
+    @Test
+    @SuppressWarnings("CollectionIncompatibleType") // a Long never equals an Integer
+    void aShortImmutableListIsComparedElementByElement() {
+        List<Integer> ids = List.of(3, 5);
+        List<Long> counts = List.of(7L);
+        List<Integer> many = IntStream.range(0, 11).boxed().toList();
+        List<Integer> mutable = new ArrayList<>(ids);
+        assertThat(of(sale -> List.of("a", "b").contains(sale.city())))
+                .isEqualTo("(city null ? U : (city EQUALS a ? T : (city EQUALS b ? T : F)))");
+        assertThat(of(sale -> !ids.contains(sale.id()))).isEqualTo("(id = 3 ? F : (id = 5 ? F : T))");
+        assertThat(of(sale -> counts.contains(sale.count()))).isEqualTo("(count null ? U : (count = 7 ? T : F))");
+        assertThat(of(sale -> counts.contains(sale.id()))).isEqualTo("U");
+        assertThat(of(sale -> many.contains(sale.id()))).isEqualTo("U");
+        assertThat(of(sale -> mutable.contains(sale.id()))).isEqualTo("U");
+        assertThat(of(sale -> Set.of("a", "a").contains(sale.city()))).isEqualTo("U");
     }
 
     private static boolean isPositive(int number) {

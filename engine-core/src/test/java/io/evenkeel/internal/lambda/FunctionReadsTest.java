@@ -2,13 +2,19 @@ package io.evenkeel.internal.lambda;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.function.SerializableToLongFunction;
 import io.evenkeel.record.Pair;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -166,6 +172,47 @@ class FunctionReadsTest {
     }
 
     @Test
+    void anInnerLambdaReadsCapturedRowsOnlyThroughItsBody() {
+        assertThat(read(both -> Stream.of(1, 2).map(n -> n * both.left().number())))
+                .isEqualTo("key.number");
+        assertThat(read(both -> Optional.<String>empty().orElseGet(both.right()::word)))
+                .isEqualTo("value.word");
+        assertThat(read(both -> Stream.of(1)
+                        .flatMap(n -> Stream.of(n).map(m -> both.left().word() + m))))
+                .isEqualTo("key.word");
+        assertThat(read(both -> Stream.of(1).map(n -> both.left()))).isEqualTo("key");
+        assertThat(read(both ->
+                        (Supplier<String> & Serializable) () -> both.left().word()))
+                .as("it can be serialized with all that it captures")
+                .isEqualTo("it");
+    }
+
+    @Test
+    void forEachReadsOfTheElementsWhatItsActionReads() {
+        assertThat(readOfGroup(group -> {
+                    int[] sum = {0};
+                    group.forEach(row -> sum[0] += row.number());
+                    return sum[0];
+                }))
+                .isEqualTo("each.number");
+        assertThat(readOfGroup(group -> {
+                    List<String> words = new ArrayList<>();
+                    group.iterator().forEachRemaining(row -> words.add(row.word()));
+                    return words;
+                }))
+                .isEqualTo("each.word");
+    }
+
+    @Test
+    void mapMultiReadsWhatItPassesToItsConsumer() {
+        SerializableBiConsumer<Pair<Row, Row>, Consumer<Object>> function = (both, out) -> {
+            out.accept(both.left().word());
+            out.accept(both.right());
+        };
+        assertThat(read(function, PartsRead.ALL)).isEqualTo("key.word value");
+    }
+
+    @Test
     void elementsOfGroups() {
         assertThat(readOfGroup(group -> {
                     int sum = 0;
@@ -199,7 +246,7 @@ class FunctionReadsTest {
                     }
                     return all.get(0).word();
                 })) {
-            assertThat(FunctionReads.of(function).read(PartsRead.ALL).each()).isSameAs(PartsRead.ALL);
+            assertThat(FunctionReads.of(function).read(PartsRead.ALL).each()).isEqualTo(PartsRead.ALL);
         }
     }
 }

@@ -23,6 +23,7 @@ import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -69,6 +70,10 @@ final class SorterTest {
                 random -> LocalDate.ofEpochDay(random.nextInt(distinct) - 5),
                 random -> Instant.ofEpochSecond(random.nextInt(3) - 1, random.nextInt(distinct)),
                 random -> BigDecimal.valueOf(10L * random.nextInt(distinct), random.nextInt(2)),
+                random -> BigDecimal.valueOf(random.nextInt(distinct) - distinct / 2, random.nextInt(5) - 2),
+                random -> new BigDecimal(
+                        BigInteger.valueOf(random.nextInt(201) - 100).pow(1 + 2 * random.nextInt(7)),
+                        random.nextInt(161) - 80),
                 random -> new Version(random.nextInt(distinct), "v" + random.nextInt(3)),
                 random -> random.nextInt(distinct) + "",
                 random -> STEMS[random.nextInt(STEMS.length)]

@@ -57,6 +57,8 @@ final class GroupColumns implements Closeable {
     private long rows;
 
     private long next;
+    private long lastSpanStart;
+    private final long rowsBeforePart;
     private long rowsRead;
     private long rowsSkipped;
 
@@ -85,6 +87,7 @@ final class GroupColumns implements Closeable {
         this.footer = Footer.read(part.file(), file);
         this.statistics = new ScanStatistics(footer, file);
         this.group = part.first() - 1;
+        this.rowsBeforePart = rowsBefore(part.first());
         GroupReading reading =
                 ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), part.shapeOr(shape));
         RowClass rowClass = shape.rows();
@@ -145,6 +148,7 @@ final class GroupColumns implements Closeable {
                 assembled.read(into, group, span);
                 added(span);
             }
+            lastSpanStart = before + next;
             next += count;
             rowsRead += count;
             rowsSkipped += next - first - (into.size() - earlier);
@@ -156,10 +160,7 @@ final class GroupColumns implements Closeable {
 
     private void begin() {
         BlockMetaData block = footer.rowGroups().get(group);
-        before = footer.rowGroups().stream()
-                .limit(group)
-                .mapToLong(BlockMetaData::getRowCount)
-                .sum();
+        before = rowsBefore(group);
         later = footer.rowGroups().subList(group + 1, part.end()).stream()
                 .mapToLong(BlockMetaData::getRowCount)
                 .sum();
@@ -174,6 +175,23 @@ final class GroupColumns implements Closeable {
                     .forEach(chunk -> chunks.put(List.of(chunk.getPath().toArray()), chunk));
             columns.values().forEach(column -> column.begin(chunks, footer));
         }
+    }
+
+    private long rowsBefore(int rowGroup) {
+        return footer.rowGroups().stream()
+                .limit(rowGroup)
+                .mapToLong(BlockMetaData::getRowCount)
+                .sum();
+    }
+
+    /** Returns the number of rows in the file before the first row group that it reads. */
+    long rowsBeforePart() {
+        return rowsBeforePart;
+    }
+
+    /** Returns the position in the file of the first row that the last {@link #advance} has examined. */
+    long lastSpanStart() {
+        return lastSpanStart;
     }
 
     /** Restricts a reader that has read nothing to a range of its only row group. */

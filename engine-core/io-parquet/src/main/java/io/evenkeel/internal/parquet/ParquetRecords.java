@@ -30,13 +30,16 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     private final RowShape<R> shape;
     private final TaskContext context;
     private Iterator<RowGroups> parts;
-    private @Nullable RowGroupRows rows;
+    private @Nullable RowCursor rows;
 
     /** The reader of the current part, if it is vectorized. */
     private @Nullable GroupColumns columns;
 
     /** The column batches, or null if all rows are read one at a time. */
     private final @Nullable BatchedRows batches;
+
+    /** The batch of {@link ConstructedRows}; null if the rows have column batches, or are no records. */
+    private final @Nullable ScanBatch values;
 
     private int sinceCheck;
     private long skippedRows;
@@ -65,6 +68,9 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
                 ? ScanBatch.of(records.rows())
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
+                : null;
+        this.values = batches == null && shape instanceof RowShape.OfRecords<R> records
+                ? ScanBatch.ofValues(records.rows(), context).orElse(null)
                 : null;
     }
 
@@ -184,13 +190,13 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     @SuppressWarnings("unchecked") // the rows have the shape that was asked for
     private @Nullable R next(boolean goesOn) throws IOException {
         while (rows != null || (goesOn && parts.hasNext())) {
-            RowGroupRows current = rows;
+            RowCursor current = rows;
             if (current == null) {
                 context.checkCancelled();
                 RowGroups part = parts.next();
                 before += rowsOfPart;
                 rowsOfPart = part.rows();
-                current = RowGroupRows.open(part, part.shapeOr(shape));
+                current = open(part);
                 rows = current;
             }
             Object row = advanced(current);
@@ -211,7 +217,13 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         return null;
     }
 
-    private static @Nullable Object advanced(RowGroupRows rows) {
+    private RowCursor open(RowGroups part) {
+        return values == null || part.shape() instanceof FilteredShape
+                ? RowGroupRows.open(part, part.shapeOr(shape))
+                : new ConstructedRows(part, (RowShape.OfRecords<?>) shape, values);
+    }
+
+    private static @Nullable Object advanced(RowCursor rows) {
         try {
             return rows.next();
         } catch (OutOfMemoryError e) {

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.error.Closing;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.PrimitiveIterator;
@@ -17,8 +16,8 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** Reads adjacent row groups of one file row by row. Confined to one thread; the caller that opens it closes it. */
-final class RowGroupRows implements Closeable {
+/** Reads adjacent row groups of one file row by row, with the library's record assembly. Confined to one thread; the caller that opens it closes it. */
+final class RowGroupRows implements RowCursor {
 
     private final RowGroups part;
     private final OpenFile file;
@@ -101,9 +100,8 @@ final class RowGroupRows implements Closeable {
         return Objects.requireNonNull(next());
     }
 
-    /** Returns the next row, {@link FilteredShape#LEFT_OUT} for a filtered or deleted row, or null at the end. */
-    @Nullable
-    Object next() {
+    @Override
+    public @Nullable Object next() {
         while (left == 0) {
             if (++group >= part.end()) {
                 return null;
@@ -155,8 +153,8 @@ final class RowGroupRows implements Closeable {
         }
     }
 
-    /** Returns the number of rows of the part up to the last one returned, including filtered rows. */
-    long place() {
+    @Override
+    public long place() {
         return place;
     }
 
@@ -165,13 +163,13 @@ final class RowGroupRows implements Closeable {
         return firstRow + place - 1;
     }
 
-    /** Returns the number of bytes read since the last call. */
-    long takeBytesRead() {
+    @Override
+    public long takeBytesRead() {
         return file.takeBytesRead();
     }
 
-    /** Returns the current position, for messages. */
-    String where() {
+    @Override
+    public String where() {
         return "row group " + group + " of " + part.file().path();
     }
 

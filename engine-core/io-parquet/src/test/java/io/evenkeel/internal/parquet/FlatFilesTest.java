@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputListing;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
@@ -19,11 +21,14 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ParquetProperties.WriterVersion;
 import org.apache.parquet.column.values.rle.RunLengthBitPackingHybridEncoder;
@@ -71,6 +76,26 @@ class FlatFilesTest {
             @Nullable LocalDateTime time) {}
 
     record Named(int id, @Nullable String name) {}
+
+    /** Its constructor changes a value each time that it runs. */
+    record Marked(
+            int number,
+            @Nullable String text,
+            Optional<LocalDate> day,
+            @Nullable BigDecimal amount,
+            @Nullable Double boxed) {
+        Marked {
+            text = text + "!";
+        }
+    }
+
+    record Checked(int id) {
+        Checked {
+            if (id == 2_345) {
+                throw new IllegalArgumentException("a reserved id");
+            }
+        }
+    }
 
     private static void fill(Group row, long value, BooleanSupplier isThere) {
         row.append("number", (int) value)
@@ -143,6 +168,7 @@ class FlatFilesTest {
         Seeds.each("FlatFilesTest#rowsAndFootersAreThoseOfTheLibrary", Scale.of(4, 10), seed -> {
             Path file = write(seed, 2400, seed % 2 == 0);
             assertThat(GroupFile.read(file, Flat.class)).isEqualTo(byLibrary(file, Flat.class));
+            assertThat(GroupFile.read(file, Marked.class)).isEqualTo(byLibrary(file, Marked.class));
 
             FilePiece piece = InputListing.list(file.toString()).get(0);
             try (SeekableInputStream in = new PieceInput(piece).newStream()) {
@@ -213,6 +239,32 @@ class FlatFilesTest {
 
             assertThatThrownBy(() -> GroupFile.read(file, Named.class))
                     .hasMessageContainingAll("row 1500", kind % 2 == 0 ? "null" : "not valid UTF-8");
+        }
+    }
+
+    @Test
+    void constructedRowsKeepTheirPlacesAmongDeletedOnesAndNameARejectedRow() throws Exception {
+        Path file = GroupFile.write(
+                directory.resolve("checked.parquet"),
+                MessageTypeParser.parseMessageType("message row { required int32 id; }"),
+                IntStream.range(0, 3_000)
+                        .<Consumer<Group>>mapToObj(id -> row -> row.append("id", id))
+                        .toList(),
+                options -> options.withRowGroupRowCountLimit(1_000));
+        BitSet deleted = new BitSet();
+        IntStream.of(1_000, 1_500, 1_501, 1_999, 2_000).forEach(deleted::set);
+        RowGroups part = new RowGroups(InputListing.list(file.toString()).get(0), 1, 3, 2_000, null, deleted);
+        RowShape.OfRecords<Checked> shape = new RowShape.OfRecords<>(Checked.class);
+
+        try (RowCursor rows = new ConstructedRows(
+                part,
+                shape,
+                ScanBatch.ofValues(shape.rows(), new RecordedTask(0, 0)).orElseThrow())) {
+            for (int id = 1_001; id < 2_345; id = deleted.nextClearBit(id + 1)) {
+                assertThat(rows.next()).isEqualTo(new Checked(id));
+                assertThat(rows.place()).isEqualTo(id - 999);
+            }
+            assertThatThrownBy(rows::next).hasMessageContainingAll(file.toString(), "row 2345", "a reserved id");
         }
     }
 

@@ -31,6 +31,7 @@ final class Expressions {
                             "(@.n() != null)",
                             "(@.c() < 8.5)",
                             "(@.t().compareTo(\"t2\") > 0)",
+                            "(List.of(\"t0\", \"t1\", \"t3\").contains(@.t()))",
                             "(!Set.of(\"s4\", \"s7\").contains(@.s()))")
                     .replace("@", row);
         }
@@ -71,7 +72,7 @@ final class Expressions {
 
     private String inline(String row, int depth) {
         String x = source.name("x");
-        return switch (source.below(13)) {
+        return switch (source.below(14)) {
             case 0, 1 -> number(row, depth) + source.pick(" + ", " - ", " ^ ", " * ") + number(row, depth);
             case 2 -> condition(row, depth) + " ? " + number(row, depth) + " : " + number(row, depth);
             case 3 ->
@@ -111,6 +112,11 @@ final class Expressions {
             case 10 ->
                 source.pick("Math.max(", "Math.min(", "Long.compare(") + number(row, depth) + ", " + number(row, 0)
                         + ")";
+            case 11 ->
+                source.pick(
+                        "Optional.of(1).map(" + x + " -> " + number(row, depth) + ").get()",
+                        "((LongSupplier) @::b).getAsLong()",
+                        number("((Supplier<Row>) () -> " + row + ").get()", 0));
             default -> functions.counted(number(row, depth));
         };
     }

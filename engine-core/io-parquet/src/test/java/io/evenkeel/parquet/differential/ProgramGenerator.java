@@ -83,8 +83,11 @@ final class ProgramGenerator {
                 List.of(functions.operator(
                         "Row",
                         "List<Row>",
-                        expressions.condition("r", 1) + " ? List.of(r) : r.a() % 2 == 0 ? List.of(r, "
-                                + expressions.row("r", "r") + ") : List.<Row>of()"));
+                        source.oneIn(2)
+                                ? expressions.condition("r", 1) + " ? List.of(r) : r.a() % 2 == 0 ? List.of(r, "
+                                        + expressions.row("r", "r") + ") : List.<Row>of()"
+                                : "IntStream.range(0, r.a() & 3).mapToObj(copy -> " + expressions.row("r", "PIVOT")
+                                        + ").toList()"));
             case CACHE, CACHE_STATEMENT, SERIALIZED, DISTINCT, REPARTITION -> List.of();
             case WRAP ->
                 List.of(
@@ -281,10 +284,13 @@ final class ProgramGenerator {
     private String sum(String rows) {
         String term = expressions.number("r", 1);
         return source.declare("static long #(Iterable<Row> rows) { "
-                        + (source.oneIn(3)
-                                ? "return StreamSupport.stream(rows.spliterator(), false).mapToLong(r -> " + term
-                                        + ").sum(); }"
-                                : "long n = 0; for (Row r : rows) { n += " + term + "; } return n; }"))
+                        + source.pick(
+                                        "return StreamSupport.stream(rows.spliterator(), false).mapToLong(r -> TERM).sum(); }",
+                                        "long[] n = {0}; rows.forEach(r -> n[0] += TERM); return n[0]; }",
+                                        "long[] n = {0}; rows.iterator().forEachRemaining(r -> n[0] += TERM); return n[0]; }",
+                                        "long n = 0; for (Row r : rows) { n += TERM; } return n; }",
+                                        "long n = 0; for (Row r : rows) { n += TERM; } return n; }")
+                                .replace("TERM", term))
                 + "(" + rows + ")";
     }
 

@@ -84,6 +84,11 @@ final class ColumnProbe implements ColumnSink {
     }
 
     @Override
+    public boolean encodesStrings() {
+        return true;
+    }
+
+    @Override
     public PartsRead partsRead() {
         PartsRead value = next.partsRead().value();
         if (spec.type().givesPairs()) {

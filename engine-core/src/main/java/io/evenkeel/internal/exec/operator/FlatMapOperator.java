@@ -90,7 +90,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
             Sink<I> expanding = row -> expand(row) && drain(sink);
-            return drain(sink) && input.forEachRemaining(RowWiseSink.of(expanding)); // lets a scan read batches
+            return drain(sink) && input.forEachRemaining(RowWiseSink.calling(expanding, function));
         }
 
         private boolean expand(I row) throws Exception {

@@ -113,7 +113,9 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                 pushing.rethrow();
                 return !pushing.enough;
             };
-            return columns == null ? input.forEachRemaining(each) : pushColumns(each, columns, RowWiseSink.of(sink));
+            return columns == null
+                    ? input.forEachRemaining(RowWiseSink.calling(each, function))
+                    : pushColumns(each, columns, RowWiseSink.of(sink));
         }
 
         @SuppressWarnings("unchecked") // what flows is what the user's types say

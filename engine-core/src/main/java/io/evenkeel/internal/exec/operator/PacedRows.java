@@ -61,5 +61,10 @@ public record PacedRows(Records<Object> rows, RowPacer pacer) implements Records
         public PartsRead partsRead() {
             return sink.partsRead();
         }
+
+        @Override
+        public boolean encodesStrings() {
+            return sink.encodesStrings();
+        }
     }
 }

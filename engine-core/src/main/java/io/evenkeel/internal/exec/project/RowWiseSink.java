@@ -1,9 +1,12 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,35 +16,44 @@ import org.jspecify.annotations.Nullable;
 public final class RowWiseSink implements ColumnSink {
 
     private final Sink<Object> sink;
+    private final Function<ComponentReads, @Nullable BitSet> components;
+    private final Supplier<PartsRead> parts;
 
-    /** The only reader of the rows; null if all their columns may be read. */
-    private final @Nullable ColumnSink reader;
-
-    private RowWiseSink(Sink<Object> sink, @Nullable ColumnSink reader) {
-        this.sink = sink;
-        this.reader = reader;
+    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    private RowWiseSink(
+            Sink<?> sink, Function<ComponentReads, @Nullable BitSet> components, Supplier<PartsRead> parts) {
+        this.sink = (Sink<Object>) sink;
+        this.components = components;
+        this.parts = parts;
     }
 
     /** Returns the sink itself if it accepts batches, and otherwise an adapter. */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
     public static ColumnSink of(Sink<?> sink) {
-        return sink instanceof ColumnSink columns ? columns : new RowWiseSink((Sink<Object>) sink, null);
+        return sink instanceof ColumnSink columns ? columns : new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL);
     }
 
     /** Adapts a sink that passes rows on to another one without reading them, so that a scan can still prune columns. */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
     public static ColumnSink before(Sink<?> sink, Sink<?> next) {
-        return new RowWiseSink((Sink<Object>) sink, of(next));
+        ColumnSink reader = of(next);
+        return new RowWiseSink(sink, reader::componentsRead, reader::partsRead);
+    }
+
+    /** Adapts a sink that only passes each row to a user function, so that a scan can prune what that does not read. */
+    public static ColumnSink calling(Sink<?> sink, Object function) {
+        return new RowWiseSink(
+                sink,
+                reads -> reads.components(function),
+                () -> FunctionReads.of(function).read(PartsRead.ALL));
     }
 
     @Override
     public @Nullable BitSet componentsRead(ComponentReads reads) {
-        return reader == null ? null : reader.componentsRead(reads);
+        return components.apply(reads);
     }
 
     @Override
     public PartsRead partsRead() {
-        return reader == null ? PartsRead.ALL : reader.partsRead();
+        return parts.get();
     }
 
     @Override

@@ -118,6 +118,11 @@ public abstract sealed class StepSink implements ColumnSink {
                         .toList();
     }
 
+    @Override
+    public final boolean encodesStrings() {
+        return next.encodesStrings();
+    }
+
     private boolean endsInSingleRows() {
         return next instanceof RowWiseSink || (next instanceof StepSink further && further.endsInSingleRows());
     }

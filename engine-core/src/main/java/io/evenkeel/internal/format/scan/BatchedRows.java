@@ -2,12 +2,12 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.memory.ScanMemory;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchedRows {
 
-    /** A sink that declines this many batches in a row gets single rows from then on. */
+    /** A sink that declines this many batches in a row gets single rows from then on, unless columns are pruned. */
     private static final int MAX_REFUSALS = 2;
 
     private final ScanBatch open;
@@ -34,9 +34,7 @@ public final class BatchedRows {
     /** Creates the rows of a scan, and accounts for its dictionaries if the task can. */
     public BatchedRows(ScanBatch open, TaskContext context) {
         this.open = open;
-        if (context instanceof ScanMemory memory) {
-            open.accountTo(memory.newScanAccount());
-        }
+        open.accountTo(context);
     }
 
     /** Fills vectors with rows. */
@@ -90,7 +88,7 @@ public final class BatchedRows {
 
     private boolean push(Sink<? super Object> sink, Reader reader, int mostRefusals) throws Exception {
         boolean hasMore = true;
-        while (hasMore && refusals < mostRefusals) {
+        while (hasMore && (refusals < mostRefusals || open.isPruned())) {
             try {
                 hasMore = reader.fill(open);
             } catch (IOException | RuntimeException e) {
@@ -133,14 +131,14 @@ public final class BatchedRows {
             int before = next;
             next = given.size() - next < ColumnRows.FEWEST_ROWS ? next : given.offer(next, columns);
             refusals = next == before ? refusals + 1 : 0;
-            if (next == given.size() && columns != readFor) {
-                open.readFor(columns);
-                readFor = columns;
-            }
         }
         boolean wantsMore = next >= 0 && (columns == null ? giveEach(given, sink) : giveRest(given, sink));
         next = next < 0 ? ~next : next;
         if (next == given.size()) {
+            if (columns != null && wantsMore && columns != readFor) {
+                open.readFor(columns);
+                readFor = columns;
+            }
             before += next;
             next = 0;
             batch = null;
@@ -158,8 +156,9 @@ public final class BatchedRows {
     /** Keeps {@link #given} exact at each row, because the sink may ask for it. */
     @SuppressWarnings("NullAway") // rows may be null
     private boolean giveEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
+        IntFunction<@Nullable Object> rows = given.byPosition();
         while (next < given.size()) {
-            if (!sink.accept(given.row(next++))) {
+            if (!sink.accept(rows.apply(next++))) {
                 return false;
             }
         }

@@ -3,16 +3,20 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.memory.ScanMemory;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.VectorWriter;
+import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +69,13 @@ public final class ScanBatch {
         return ScanLayout.of(rows).map(ScanBatch::new);
     }
 
+    /** Returns vectors whose rows are arrays with the declared value of each property; empty if there are too many. */
+    public static Optional<ScanBatch> ofValues(RowClass rows, TaskContext context) {
+        Optional<ScanBatch> batch = ScanLayout.ofValues(rows).map(ScanBatch::new);
+        batch.ifPresent(created -> created.accountTo(context));
+        return batch;
+    }
+
     /** Leaves out the components that a sink does not read, from the next batch on. */
     void readFor(ColumnSink sink) {
         readOnly(sink.componentsRead(loops().reads()));
@@ -77,6 +88,11 @@ public final class ScanBatch {
             column(component).readFor(read, wanted);
         }
         wantedColumns = read == null ? null : wanted;
+    }
+
+    /** Returns whether some component is not read. */
+    boolean isPruned() {
+        return wantedColumns != null && !IntStream.range(0, components()).allMatch(this::isWanted);
     }
 
     /** Returns whether a component is read. The others need not be written. */
@@ -144,8 +160,13 @@ public final class ScanBatch {
         return vectors.rows(size, wantedColumns);
     }
 
+    /** Returns the function that creates the row at a position. It is valid until {@link #clear}. */
+    public IntFunction<@Nullable Object> byPosition() {
+        return rows().byPosition();
+    }
+
     /** Starts the next batch. */
-    void clear() {
+    public void clear() {
         List<VectorWriter> shared = new ArrayList<>();
         vectors.nextBatch(size, shared);
         dictionaryBytes = 0;
@@ -158,6 +179,13 @@ public final class ScanBatch {
         }
         size = 0;
         capacity = Batch.MAX_ROWS;
+    }
+
+    /** Accounts for the dictionaries if the task can. */
+    void accountTo(TaskContext context) {
+        if (context instanceof ScanMemory memory) {
+            accountTo(memory.newScanAccount());
+        }
     }
 
     void accountTo(LongPredicate memory) {

@@ -59,6 +59,14 @@ public record ScanLayout(
                         new Builder(rowClass.properties().size(), new HashSet<>()).row(rowClass, components));
     }
 
+    /** Returns the layout of an array with the declared value of each property, from which any row class can be created. */
+    static Optional<ScanLayout> ofValues(RowClass rowClass) {
+        int count = rowClass.properties().size();
+        return rowClass.schema().isPresent() || count == 0 || count > MAX_SPLIT_PROPERTIES
+                ? Optional.empty()
+                : Optional.of(new Builder(count, new HashSet<>(Set.of(rowClass.type()))).values(rowClass));
+    }
+
     /** Returns the index in the {@link RecordShape} of each property. */
     private static Optional<int[]> componentsOf(RowClass rowClass) {
         Class<?> type = rowClass.type();
@@ -109,6 +117,19 @@ public record ScanLayout(
                     .toList();
             RowForm form = new RowForm.Elements(
                     Row.class, layouts.stream().map(ScanLayout::form).toList(), schema);
+            return new ScanLayout(form, null, layouts, null, false, false);
+        }
+
+        ScanLayout values(RowClass rowClass) {
+            List<ScanLayout> layouts = rowClass.properties().stream()
+                    .map(property -> value(
+                            property.type(),
+                            property.declaredClass(),
+                            property.mapping().isIdentity(),
+                            null))
+                    .toList();
+            RowForm form = new RowForm.Elements(
+                    Object[].class, layouts.stream().map(ScanLayout::form).toList());
             return new ScanLayout(form, null, layouts, null, false, false);
         }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RecordsContract;
+import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
@@ -429,5 +432,37 @@ class OperatorsTest {
             Iterator<Integer> endless = Stream.iterate(start, i -> i + 1).iterator();
             return endless;
         };
+    }
+
+    record Wide(int used, String unused) {}
+
+    @Test
+    void flatMapAndMapMultiTellTheirInputWhatTheyRead() throws Exception {
+        List<PartsRead> declared = new ArrayList<>();
+        Records<Wide> input = new Records<>() {
+            @Override
+            public boolean tryAdvance(Sink<? super Wide> sink) {
+                return false;
+            }
+
+            @Override
+            public boolean forEachRemaining(Sink<? super Wide> sink) {
+                return declared.add(((ColumnSink) sink).partsRead());
+            }
+
+            @Override
+            public void close() {}
+        };
+        TaskContext task = new RecordedTask(0, 0);
+
+        new FlatMapOperator<Wide, Integer>(row -> List.of(row.used()))
+                .open(input, task)
+                .forEachRemaining(row -> true);
+        new MapMultiOperator<Wide, Integer>((row, out) -> out.accept(row.used()))
+                .open(input, task)
+                .forEachRemaining(row -> true);
+
+        PartsRead used = PartsRead.of(PartsRead.accessor(Wide.class, "used"), PartsRead.ALL);
+        assertThat(declared).containsExactly(used, used);
     }
 }

@@ -8,12 +8,18 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.record.Pair;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written of records that go through a shuffle, and how often. */
 @Timeout(120)
@@ -111,6 +117,30 @@ class PruneColumnsTest {
                             .reduce(Math::max))
                     .contains(ROWS - 1);
             assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "json"})
+    void aScanBeforeFlatMapOrMapMultiReadsOnlyTheirColumns(String format) throws IOException {
+        int rows = 20_000;
+        String line = format.equals("csv") ? "%d,t,%s" : "{\"id\":%d,\"text\":\"t\",\"number\":%s}";
+        List<String> lines = new ArrayList<>(format.equals("csv") ? List.of("id,text,number") : List.of());
+        IntStream.range(0, rows).forEach(i -> lines.add(line.formatted(i, 7)));
+        String file = Files.write(directory.resolve("rows." + format), lines).toString();
+        try (TestCluster cluster = TestCluster.of(1, 1, scratch, "evenkeel.optimizer.poisonPrunedColumns", "true")) {
+            Dataset<Row> scan = format.equals("csv")
+                    ? cluster.session().csv(file).records(Row.class)
+                    : cluster.session().json(file).records(Row.class);
+            Dataset<Long> flat = scan.flatMap(
+                    row -> LongStream.of(1, 2).mapToObj(n -> n * row.id()).toList());
+            Dataset<Long> multi = scan.mapMulti((row, out) -> out.accept(3L * row.id()));
+
+            for (Dataset<Long> numbers : List.of(flat, multi)) {
+                assertThat(numbers.explain()).contains("reads id\n");
+                assertThat(numbers.reduce(Long::sum)).contains(3L * rows * (rows - 1) / 2);
+            }
+            assertThat(scan.flatMap(row -> List.of(row)).collect()).allMatch(row -> row.number() == 7);
         }
     }
 
