@@ -111,7 +111,7 @@ final class ColumnFiller {
         position = first + taken;
         int present = pages.present(levels, taken);
         boolean hasNulls = present < taken;
-        int rows = hasNulls ? markValid(taken) : taken;
+        int rows = hasNulls ? markValid(span, index, taken) : taken;
         present = rows < taken ? Arrays.stream(marks, 0, rows).sum() : present;
         int wanted = span.pick(index, rows, picks);
         int read =
@@ -138,16 +138,19 @@ final class ColumnFiller {
         }
     }
 
-    /** Marks the rows that have a value. Returns the number of rows before the first null that a primitive cannot hold. */
-    private int markValid(int rows) {
+    /** Marks the rows that have a value. Returns the number of rows before the first wanted one with a null that a primitive cannot hold. */
+    private int markValid(RowSpan span, int index, int rows) {
         for (int row = 0; row < rows; row++) {
             marks[row] = (level - 1 - levels[row]) >>> (Integer.SIZE - 1);
         }
-        int valid = isPrimitive ? 0 : rows;
-        while (valid < rows && (marks[valid] == 1 || levels[valid] < parentLevel)) {
-            valid++;
+        int wanted = isPrimitive ? span.pick(index, rows, picks) : 0;
+        for (int i = 0; i < wanted; i++) {
+            int row = wanted == rows ? i : picks[i];
+            if (marks[row] == 0 && levels[row] >= parentLevel) {
+                return row;
+            }
         }
-        return valid;
+        return rows;
     }
 
     /** Moves the entries of the wanted rows to the front. */

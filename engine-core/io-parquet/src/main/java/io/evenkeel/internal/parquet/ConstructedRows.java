@@ -25,9 +25,9 @@ final class ConstructedRows implements RowCursor {
     private int next;
 
     /** @param batch is from {@link ScanBatch#ofValues}, and empty */
-    ConstructedRows(RowGroups part, RowShape.OfRecords<?> shape, ScanBatch batch) {
+    ConstructedRows(RowGroups part, RowShape<?> shape, ScanBatch batch) {
         this.part = part;
-        this.rowClass = shape.rows();
+        this.rowClass = ((RowShape.OfRecords<?>) shape.unfiltered()).rows();
         this.batch = batch;
         this.columns = GroupColumns.open(part, shape, batch);
     }
@@ -45,7 +45,7 @@ final class ConstructedRows implements RowCursor {
         }
     }
 
-    /** Reads consecutive rows. Returns false at the end. */
+    /** Reads the rows of one span. Returns false at the end. */
     private boolean readBatch() {
         batch.clear();
         next = 0;
@@ -60,7 +60,7 @@ final class ConstructedRows implements RowCursor {
 
     /** Returns the position in the file of the last row returned. */
     private long position() {
-        return columns.lastSpanStart() + next - 1;
+        return columns.positionOf(next - 1);
     }
 
     @Override

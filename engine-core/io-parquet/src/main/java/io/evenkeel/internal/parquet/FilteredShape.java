@@ -71,6 +71,16 @@ record FilteredShape<R>(RowShape<R> shape, ConditionNode condition) implements R
     }
 
     @Override
+    public RowShape<R> unfiltered() {
+        return shape;
+    }
+
+    /** Returns whether the predicate can be evaluated on batches. */
+    boolean isVectorized() {
+        return Outcomes.columns(condition).size() <= ConditionColumns.MAX_COLUMNS;
+    }
+
+    @Override
     public DecimalTypes decimalTypes() {
         return shape.decimalTypes();
     }

@@ -26,7 +26,7 @@ import org.apache.parquet.io.SeekableInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads adjacent row groups of one file into the vectors of a batch. Unused columns are not read. If pure filters follow the scan, it
+ * Reads adjacent row groups of one file into the vectors of a batch. Unused columns are not read. If the reader has a predicate or pure filters follow the scan, it
  * skips row groups and pages by their statistics, decodes the filters' columns first, and the others only for the rows that pass.
  * Confined to one thread; the caller that opens it closes it.
  */
@@ -48,6 +48,11 @@ final class GroupColumns implements Closeable {
     private final Map<Integer, ColumnNode> columns = new LinkedHashMap<>();
 
     private final AssembledColumns assembled;
+
+    /** The predicate of the reader itself, and the ranges of the current row group that may satisfy it. */
+    private final @Nullable ConditionColumns condition;
+
+    private NavigableMap<Long, Boolean> matching = new TreeMap<>();
     private final int[] selected = new int[Batch.MAX_ROWS];
     private int group;
 
@@ -57,7 +62,7 @@ final class GroupColumns implements Closeable {
     private long rows;
 
     private long next;
-    private long lastSpanStart;
+    private RowSpan lastAdded = new RowSpan(0, null, 0, 0);
     private final long rowsBeforePart;
     private long rowsRead;
     private long rowsSkipped;
@@ -78,7 +83,7 @@ final class GroupColumns implements Closeable {
     private @Nullable RuntimeException failure;
 
     private GroupColumns(
-            RowGroups part, PieceInput input, SeekableInputStream file, RowShape.OfRecords<?> shape, ScanBatch into) {
+            RowGroups part, PieceInput input, SeekableInputStream file, RowShape<?> shape, ScanBatch into) {
         this.part = part;
         this.input = input;
         this.file = file;
@@ -88,9 +93,13 @@ final class GroupColumns implements Closeable {
         this.statistics = new ScanStatistics(footer, file);
         this.group = part.first() - 1;
         this.rowsBeforePart = rowsBefore(part.first());
+        RowShape<?> ofPart = part.shapeOr(shape);
+        this.condition = ofPart instanceof FilteredShape<?> filtered
+                ? new ConditionColumns(filtered.conditionFor(footer.columns(), footer.path()), footer, into)
+                : null;
         GroupReading reading =
-                ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), part.shapeOr(shape));
-        RowClass rowClass = shape.rows();
+                ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), ofPart.unfiltered());
+        RowClass rowClass = ((RowShape.OfRecords<?>) shape.unfiltered()).rows();
         List<Property> properties = rowClass.properties();
         for (int i = 0; i < properties.size(); i++) {
             if (ColumnNode.supports(reading.parts().get(i), properties.get(i), into.column(i))) {
@@ -106,7 +115,7 @@ final class GroupColumns implements Closeable {
                         .toArray());
     }
 
-    static GroupColumns open(RowGroups part, RowShape.OfRecords<?> shape, ScanBatch into) {
+    static GroupColumns open(RowGroups part, RowShape<?> shape, ScanBatch into) {
         part.file().requireUnchanged();
         PieceInput input = new PieceInput(part.file());
         try {
@@ -138,9 +147,12 @@ final class GroupColumns implements Closeable {
             long first = next;
             int earlier = into.size();
             skipDeleted();
-            long available = filter == null || next == rows ? rows - next : skipRejected(filter);
+            long available = condition == null || next == rows ? rows - next : skipUnless(matching);
+            available = filter == null || available == 0 ? available : Math.min(available, skipRejected(filter));
             int count = (int) Math.min(Math.min(available, beforeDeleted()), into.room());
-            if (count > 0 && filter != null && filter.selectsNext() && hasLazyColumns(filter)) {
+            if (count > 0 && condition != null) {
+                readMatching(condition, count);
+            } else if (count > 0 && filter != null && filter.selectsNext() && hasLazyColumns(filter)) {
                 readSelected(filter, count);
             } else if (count > 0) {
                 RowSpan span = new RowSpan(next, null, count, into.size());
@@ -148,7 +160,6 @@ final class GroupColumns implements Closeable {
                 assembled.read(into, group, span);
                 added(span);
             }
-            lastSpanStart = before + next;
             next += count;
             rowsRead += count;
             rowsSkipped += next - first - (into.size() - earlier);
@@ -174,6 +185,10 @@ final class GroupColumns implements Closeable {
             block.getColumns()
                     .forEach(chunk -> chunks.put(List.of(chunk.getPath().toArray()), chunk));
             columns.values().forEach(column -> column.begin(chunks, footer));
+            if (condition != null) {
+                condition.begin(chunks, footer);
+                matching = condition.admitted(group, statistics);
+            }
         }
     }
 
@@ -189,9 +204,9 @@ final class GroupColumns implements Closeable {
         return rowsBeforePart;
     }
 
-    /** Returns the position in the file of the first row that the last {@link #advance} has examined. */
-    long lastSpanStart() {
-        return lastSpanStart;
+    /** Returns the position in the file of one of the rows that the last {@link #advance} has added. */
+    long positionOf(int index) {
+        return before + lastAdded.row(index);
     }
 
     /** Restricts a reader that has read nothing to a range of its only row group. */
@@ -246,10 +261,14 @@ final class GroupColumns implements Closeable {
                 }
             }));
             boolean mayPrune = !tested.isEmpty() && columns.values().stream().noneMatch(ColumnNode::mayBeRefused);
-            admitted = mayPrune ? statistics.admitted(group, filter, tested) : new TreeMap<>(Map.of(0L, true));
+            admitted = mayPrune ? statistics.admitted(group, filter::admits, tested) : new TreeMap<>(Map.of(0L, true));
         }
-        long end = Math.min(rows, Objects.requireNonNullElse(admitted.higherKey(next), rows));
-        next = admitted.floorEntry(next).getValue() ? next : end;
+        return skipUnless(admitted);
+    }
+
+    private long skipUnless(NavigableMap<Long, Boolean> ranges) {
+        long end = Math.min(rows, Objects.requireNonNullElse(ranges.higherKey(next), rows));
+        next = ranges.floorEntry(next).getValue() ? next : end;
         return end - next;
     }
 
@@ -284,6 +303,21 @@ final class GroupColumns implements Closeable {
         }
         read(into, span, component -> !isEager(filter, component));
         assembled.read(into, group, span);
+        addedSelected(span);
+    }
+
+    /** A failure in the predicate's columns is reported unless an earlier row that matches has one. */
+    private void readMatching(ConditionColumns predicate, int count) throws IOException {
+        RowSpan all = new RowSpan(next, null, count, 0);
+        int size = predicate.select(all, selected, this::newPages);
+        noteFailure(all);
+        RowSpan span = new RowSpan(next, size == count ? null : selected, size, into.size());
+        read(into, span, component -> true);
+        assembled.read(into, group, span);
+        addedSelected(span);
+    }
+
+    private void addedSelected(RowSpan span) {
         added(span);
         if (into.room() < Slices.MAX_ROWS && into.size() >= Slices.MAX_ROWS) {
             into.end(); // or each read would be shorter than the last
@@ -304,6 +338,7 @@ final class GroupColumns implements Closeable {
 
     private void added(RowSpan span) {
         into.added(span.size());
+        lastAdded = span;
         noteFailure(span);
     }
 

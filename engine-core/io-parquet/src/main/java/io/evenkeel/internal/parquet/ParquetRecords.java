@@ -8,6 +8,7 @@ import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.operator.TaskContext;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,6 +42,9 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     /** The batch of {@link ConstructedRows}; null if the rows have column batches, or are no records. */
     private final @Nullable ScanBatch values;
 
+    /** The place of each row in the batch, if a predicate leaves gaps between them; otherwise null. */
+    private final long @Nullable [] places;
+
     private int sinceCheck;
     private long skippedRows;
 
@@ -64,12 +68,13 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         this.isLarge = isLarge;
         this.hasPlaces = hasPlaces;
         this.context = context;
-        this.batches = shape instanceof RowShape.OfRecords<R> records
+        this.batches = isVectorized(shape) && shape.unfiltered() instanceof RowShape.OfRecords<R> records
                 ? ScanBatch.of(records.rows())
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
                 : null;
-        this.values = batches == null && shape instanceof RowShape.OfRecords<R> records
+        this.places = hasPlaces && batches != null && shape instanceof FilteredShape ? new long[Batch.MAX_ROWS] : null;
+        this.values = batches == null && shape.unfiltered() instanceof RowShape.OfRecords<R> records
                 ? ScanBatch.ofValues(records.rows(), context).orElse(null)
                 : null;
     }
@@ -149,7 +154,11 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
             context.checkCancelled();
             GroupColumns current = columns;
             if (current != null) {
+                int earlier = into.size();
                 boolean hasMore = advanced(current);
+                for (int row = earlier; places != null && row < into.size(); row++) {
+                    places[row] = before + current.positionOf(row - earlier) + 1 - current.rowsBeforePart();
+                }
                 context.counters().addRead(current.takeRowsRead(), current.takeBytesRead());
                 skippedRows += current.takeRowsSkipped();
                 if (!hasMore) {
@@ -163,10 +172,12 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
                 }
             } else if (parts.hasNext()) {
                 RowGroups part = parts.next();
-                if (part.shape() instanceof FilteredShape) {
+                before += rowsOfPart;
+                rowsOfPart = part.rows();
+                if (!isVectorized(part.shapeOr(shape))) {
                     rows = RowGroupRows.open(part, part.shapeOr(shape));
                 } else {
-                    columns = GroupColumns.open(part, (RowShape.OfRecords<?>) shape, into);
+                    columns = GroupColumns.open(part, shape, into);
                     if (range != null) {
                         columns.restrictTo(range);
                     }
@@ -217,10 +228,14 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         return null;
     }
 
+    private static boolean isVectorized(RowShape<?> shape) {
+        return !(shape instanceof FilteredShape<?> filtered) || filtered.isVectorized();
+    }
+
     private RowCursor open(RowGroups part) {
-        return values == null || part.shape() instanceof FilteredShape
+        return values == null || !isVectorized(part.shapeOr(shape))
                 ? RowGroupRows.open(part, part.shapeOr(shape))
-                : new ConstructedRows(part, (RowShape.OfRecords<?>) shape, values);
+                : new ConstructedRows(part, shape, values);
     }
 
     private static @Nullable Object advanced(RowCursor rows) {
@@ -247,9 +262,10 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         if (!hasPlaces) {
             return -1;
         }
-        return batches != null
-                ? batches.given()
-                : before + Objects.requireNonNull(rows, "there is no row").place();
+        if (batches == null) {
+            return before + Objects.requireNonNull(rows, "there is no row").place();
+        }
+        return places == null ? batches.given() : places[batches.position()];
     }
 
     @Override

@@ -118,12 +118,15 @@ public final class ParquetSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return shape instanceof RowShape.OfRecords<R> records ? Optional.of(records.type()) : Optional.empty();
+        return shape.unfiltered() instanceof RowShape.OfRecords<R> records
+                ? Optional.of(records.type())
+                : Optional.empty();
     }
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return shape instanceof RowShape.OfRecords<R> records && records.type().isRecord()
+        return shape.unfiltered() instanceof RowShape.OfRecords<R> records
+                        && records.type().isRecord()
                 ? Optional.of(records.type())
                 : Optional.empty();
     }
@@ -135,8 +138,7 @@ public final class ParquetSource<R> implements FileSource<R> {
 
     @Override
     public Optional<RowClass> rowClass() {
-        return (shape instanceof FilteredShape<R> filtered ? filtered.shape() : shape)
-                        instanceof RowShape.OfRecords<R> records
+        return shape.unfiltered() instanceof RowShape.OfRecords<R> records
                 ? Optional.of(records.rows())
                 : Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.Closing;
 import java.io.IOException;
 import java.util.Objects;
@@ -43,7 +44,8 @@ final class RowGroupRows implements RowCursor {
     /** The number of rows from the start of the part up to the last row read. */
     private long place;
 
-    private RowGroupRows(RowGroups part, OpenFile file, GroupReading reading, @Nullable FileCondition condition) {
+    private RowGroupRows(
+            RowGroups part, OpenFile file, GroupReading reading, @Nullable FileCondition condition, boolean skips) {
         this.part = part;
         this.file = file;
         this.group = part.first() - 1;
@@ -54,7 +56,7 @@ final class RowGroupRows implements RowCursor {
         MessageType read = new MessageType("row", projection.getFields());
         this.columns = new ColumnIOFactory(file.createdBy()).getColumnIO(read, file.columns());
         GroupConverter rows = reading.converter(value -> made = value);
-        this.converter = part.deleted().isEmpty() ? rows : gate.around(rows);
+        this.converter = part.deleted().isEmpty() && !skips ? rows : gate.around(rows);
         for (BlockMetaData block : file.rowGroups().subList(0, part.first())) {
             before += block.getRowCount();
         }
@@ -69,7 +71,7 @@ final class RowGroupRows implements RowCursor {
             FileCondition condition = shape instanceof FilteredShape<?> filtered
                     ? filtered.conditionFor(file.columns(), part.file().file().columns())
                     : null;
-            return new RowGroupRows(part, file, reading, condition);
+            return new RowGroupRows(part, file, reading, condition, false);
         } catch (RuntimeException | Error e) {
             Closing.after(e, file);
             throw e;
@@ -81,7 +83,7 @@ final class RowGroupRows implements RowCursor {
         OpenFile file = OpenFile.open(part.file());
         try {
             file.readOnly(reading.projection());
-            return new RowGroupRows(part, file, reading, null);
+            return new RowGroupRows(part, file, reading, null, true);
         } catch (RuntimeException | Error e) {
             Closing.after(e, file);
             throw e;
@@ -95,13 +97,19 @@ final class RowGroupRows implements RowCursor {
             begin(file.rowGroups().get(group));
         }
         while (done < row) {
-            next();
+            next(false);
         }
         return Objects.requireNonNull(next());
     }
 
     @Override
     public @Nullable Object next() {
+        return next(true);
+    }
+
+    /** The values of a row that is not wanted are not converted, so they may be invalid. */
+    @CanIgnoreReturnValue
+    private @Nullable Object next(boolean isWanted) {
         while (left == 0) {
             if (++group >= part.end()) {
                 return null;
@@ -114,7 +122,8 @@ final class RowGroupRows implements RowCursor {
         }
         long row = before + (places == null ? done : places.nextLong());
         place = row + 1 - firstRow;
-        boolean isDeleted = row <= Integer.MAX_VALUE && part.deleted().get((int) row);
+        boolean isDeleted =
+                !isWanted || (row <= Integer.MAX_VALUE && part.deleted().get((int) row));
         gate.setOpen(!isDeleted);
         try {
             made = isDeleted ? FilteredShape.LEFT_OUT : null;

@@ -25,6 +25,11 @@ public sealed interface RowShape<R> extends Serializable
      */
     GroupReading reading(MessageType columns, List<PathColumn> path, FileMetadata metadata);
 
+    /** Returns the same shape without its predicate. */
+    default RowShape<R> unfiltered() {
+        return this;
+    }
+
     /** Returns the predicate with the file's column names, comparing values in the types that the rows have. */
     default ConditionNode adapted(ConditionNode condition, List<String> columns) {
         return condition;

@@ -2,7 +2,6 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.ScanFilter;
 import io.evenkeel.internal.format.scan.ValueRange;
 import io.evenkeel.internal.format.scan.WordParser;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -20,7 +20,7 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a file that a {@link ScanFilter} rejects by the statistics of row groups and pages. It reads them as {@link
+ * Finds the rows of a file that a filter rejects by the statistics of row groups and pages. It reads them as {@link
  * FlatFooter} does, because the library's reader takes long to load. Only bounds in the order of the column's type are used, and
  * anything unreadable rules nothing out. Confined to one thread.
  */
@@ -63,15 +63,17 @@ final class ScanStatistics {
     /**
      * Returns whether rows may pass, by the index of the first row of each range. The first range starts at 0.
      *
+     * @param filter returns false if no row with values in these ranges passes
      * @param tested the single values and constants that the filter tests, in the current row group
      */
-    NavigableMap<Long, Boolean> admitted(int group, ScanFilter filter, Map<ComponentWriter, ColumnNode> tested) {
+    NavigableMap<Long, Boolean> admitted(
+            int group, Predicate<Map<ComponentWriter, ValueRange>> filter, Map<ComponentWriter, ColumnNode> tested) {
         try {
             Map<ComponentWriter, ValueRange> ranges = new HashMap<>();
             for (Map.Entry<ComponentWriter, ColumnNode> column : tested.entrySet()) {
                 ranges.put(column.getKey(), ofChunk(group, column.getValue()));
             }
-            return filter.admits(ranges) ? byPages(group, filter, tested, ranges) : new TreeMap<>(Map.of(0L, false));
+            return filter.test(ranges) ? byPages(group, filter, tested, ranges) : new TreeMap<>(Map.of(0L, false));
         } catch (IOException | RuntimeException e) {
             return new TreeMap<>(Map.of(0L, true));
         }
@@ -79,7 +81,7 @@ final class ScanStatistics {
 
     private NavigableMap<Long, Boolean> byPages(
             int group,
-            ScanFilter filter,
+            Predicate<Map<ComponentWriter, ValueRange>> filter,
             Map<ComponentWriter, ColumnNode> tested,
             Map<ComponentWriter, ValueRange> ranges)
             throws IOException {
@@ -92,7 +94,7 @@ final class ScanStatistics {
         NavigableMap<Long, Boolean> admitted = new TreeMap<>(Map.of(0L, true));
         changes.forEach((first, changed) -> {
             ranges.putAll(changed);
-            boolean admits = filter.admits(ranges);
+            boolean admits = filter.test(ranges);
             if (admits != admitted.lastEntry().getValue()) {
                 admitted.put(first, admits);
             }

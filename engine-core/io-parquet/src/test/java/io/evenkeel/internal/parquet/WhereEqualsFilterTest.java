@@ -161,7 +161,10 @@ class WhereEqualsFilterTest {
                         ? column.lessThan(constant)
                         : side == 0 ? column.equalTo(constant) : column.greaterThan(constant);
                 Condition where = isNegated ? plain.not() : plain;
-                assertThat(read(session, format, path, where, type).collect())
+                Dataset<R> selected = read(session, format, path, where, type);
+                // After a filter, the text readers test vectors instead of text.
+                assertThat(selected.collect())
+                        .isEqualTo(selected.filter(row -> true).collect())
                         .as("%s of %s, %s (%s)", type, path, where, constant.getClass())
                         .containsExactlyInAnyOrderElementsOf(values.entrySet().stream()
                                 .filter(row -> (Integer.signum(compare(row.getValue(), constant)) == side) != isNegated)

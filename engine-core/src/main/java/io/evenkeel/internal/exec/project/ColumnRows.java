@@ -126,6 +126,16 @@ public final class ColumnRows {
         return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.maker(), pushed);
     }
 
+    /** Returns a copy of the rows of a source at some positions. The dictionaries are shared. */
+    public ColumnRows only(int[] positions, int count) {
+        Vector[] picked = new Vector[columns.length];
+        for (int column = 0; column < picked.length; column++) {
+            picked[column] = new Vector();
+            picked[column].pick(columns[column], positions, 0, count);
+        }
+        return new ColumnRows(source, picked, count, known);
+    }
+
     /** Returns whether other rows have the same form and steps, so that the same loops apply. */
     public boolean isLike(@Nullable ColumnRows others) {
         return others != null

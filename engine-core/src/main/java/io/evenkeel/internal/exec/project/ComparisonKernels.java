@@ -7,7 +7,6 @@ import static io.evenkeel.internal.lambda.Decision.UNORDERED;
 
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.exec.project.VectorizedFilter.Kernel;
 import io.evenkeel.internal.lambda.Decision.Compared;
 import io.evenkeel.internal.lambda.Decision.Related;
 import io.evenkeel.internal.vector.Vector;
@@ -23,7 +22,7 @@ import java.util.Set;
  * comparison with a constant becomes the test whether a word lies in an interval, so that one loop serves all types.
  * The result for a null is undefined. Stateless.
  */
-final class ComparisonKernels {
+public final class ComparisonKernels {
 
     private static final int ORDERED = BELOW | EQUAL | ABOVE;
 
@@ -31,8 +30,16 @@ final class ComparisonKernels {
 
     private ComparisonKernels() {}
 
+    /** Evaluates one test. */
+    @FunctionalInterface
+    public interface Kernel {
+
+        /** Stores 1 where the test holds and 0 elsewhere. Returns false if it cannot be evaluated on these vectors. */
+        boolean test(Vector[] columns, int count, long[] into);
+    }
+
     /** Returns the kernel of a comparison; empty if its value is not stored in words that are ordered like it. */
-    static Optional<Kernel> of(Compared test) {
+    public static Optional<Kernel> of(Compared test) {
         Object value = withoutNull(test.value());
         Object constant = test.constant();
         if (value instanceof RowForm.Column column) {

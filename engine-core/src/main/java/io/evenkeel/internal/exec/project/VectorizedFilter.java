@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ComparisonKernels.Kernel;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.Decision.Branch;
 import io.evenkeel.internal.lambda.Decision.Compared;
@@ -28,14 +29,6 @@ final class VectorizedFilter implements Prefilter.Marker {
 
     /** Each test takes a pass over all rows, so a larger decision costs more than calling the filter. */
     private static final int MAX_TESTS = 24;
-
-    /** Evaluates one test. */
-    @FunctionalInterface
-    interface Kernel {
-
-        /** Stores 1 where the test holds and 0 elsewhere. Returns false if it cannot be evaluated on these vectors. */
-        boolean test(Vector[] columns, int count, long[] into);
-    }
 
     private final Decision decision;
 

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.csv;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.format.scan.BatchPredicate;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.Slices;
@@ -28,6 +29,7 @@ final class BoundColumns {
     private final Slices slices = new Slices(Slices.MAX_ROWS);
     private final TextColumnParser[] columns;
     private @Nullable InferredRows<?> inferred;
+    private @Nullable BatchPredicate predicate;
 
     /** The number of rows to scan next: few if an unusual row is likely to waste the work on more. */
     private int reach = Slices.MAX_ROWS;
@@ -46,6 +48,17 @@ final class BoundColumns {
     BoundColumns checkedBy(InferredRows<?> schema) {
         inferred = schema;
         return this;
+    }
+
+    /** Makes the batch drop the rows that it reads if they fail a test, and returns it. */
+    BoundColumns filteredBy(BatchPredicate test) {
+        predicate = test;
+        return this;
+    }
+
+    /** Returns the index of a component's field; negative if there is none. */
+    int place(int component) {
+        return fields.place(component);
     }
 
     private TextColumnParser column(int component) {
@@ -68,6 +81,7 @@ final class BoundColumns {
 
     /** Reads plain rows while there is room, and returns their number. The parser is positioned after them. */
     int read(ScanBatch into) throws IOException {
+        into.select(predicate);
         parser.find(rows, Math.min(reach, into.room()));
         int count = beforeHeader(rows.count());
         count = inferred == null ? count : inferred.beforeRejected(parser, rows, count);

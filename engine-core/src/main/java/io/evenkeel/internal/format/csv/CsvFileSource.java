@@ -79,16 +79,12 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
-                ? Optional.of(records.rows().type())
-                : Optional.empty();
+        return maker.rowClass().filter(rows -> !rows.checksDecimals()).map(RowClass::type);
     }
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return maker instanceof CsvRecordMapper<R> records && records.rows().isPlainRecord()
-                ? Optional.of(records.rows().type())
-                : Optional.empty();
+        return maker.rowClass().filter(RowClass::isPlainRecord).map(RowClass::type);
     }
 
     @Override
@@ -98,10 +94,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<RowClass> rowClass() {
-        return (maker instanceof FilteredRowMapper<R> filtered ? filtered.maker() : maker)
-                        instanceof CsvRecordMapper<R> records
-                ? Optional.of(records.rows())
-                : Optional.empty();
+        return maker.rowClass();
     }
 
     @Override

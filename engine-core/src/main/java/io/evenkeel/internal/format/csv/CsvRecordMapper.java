@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -63,7 +64,13 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
         return ConditionRewrites.forRecords(condition, rows, times, this::componentOf);
     }
 
-    private OptionalInt componentOf(String column) {
+    @Override
+    public Optional<RowClass> rowClass() {
+        return Optional.of(rows);
+    }
+
+    @Override
+    public OptionalInt componentOf(String column) {
         return byName
                 ? RecordColumns.of(rows).componentOf(column)
                 : IntStream.range(0, rows.properties().size())

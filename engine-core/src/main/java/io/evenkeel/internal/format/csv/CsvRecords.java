@@ -71,11 +71,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         this.context = context;
         this.pieces = split.pieces().iterator();
         this.batches =
-                maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
-                        ? ScanBatch.of(records.rows())
-                                .map(batch -> new BatchedRows(batch, context))
-                                .orElse(null)
-                        : null;
+                maker.newBatch().map(batch -> new BatchedRows(batch, context)).orElse(null);
     }
 
     /** A piece that is being read. */

@@ -1,9 +1,12 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.text.ValueSpelling;
+import io.evenkeel.internal.record.RowClass;
 import java.io.Serializable;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the fields of a CSV row to a row object. Immutable; travels with the stage. */
@@ -22,6 +25,21 @@ public sealed interface CsvRowMapper<R> extends Serializable
     /** Returns the file's column that a name in a predicate refers to. */
     default String columnOf(String name, CsvFile file) {
         return name;
+    }
+
+    /** Returns the class of the rows, if they are records. */
+    default Optional<RowClass> rowClass() {
+        return Optional.empty();
+    }
+
+    /** Returns the component that a name in a predicate refers to. */
+    default OptionalInt componentOf(String name) {
+        return OptionalInt.empty();
+    }
+
+    /** Returns the empty batch into which the rows are read; empty if they are read one by one. */
+    default Optional<ScanBatch> newBatch() {
+        return rowClass().filter(rows -> !rows.checksDecimals()).flatMap(ScanBatch::of);
     }
 
     /** Returns whether a name in a predicate refers to a {@code String} component. */

@@ -1,16 +1,21 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.internal.format.predicate.ConditionNode;
+import io.evenkeel.internal.format.scan.ScanBatch;
+import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.UnclearValueException;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.format.text.Values;
+import io.evenkeel.internal.format.text.VectorizedConditions;
+import io.evenkeel.internal.record.RowClass;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param where on the columns of the files, and of their paths
  */
 public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) implements CsvRowMapper<R> {
+
+    @Override
+    public Optional<RowClass> rowClass() {
+        return maker.rowClass();
+    }
+
+    @Override
+    public Optional<ScanBatch> newBatch() {
+        Optional<ScanBatch> batch = maker.newBatch();
+        batch.ifPresent(rows ->
+                Outcomes.columns(where).forEach(name -> maker.componentOf(name).ifPresent(rows::require)));
+        return batch;
+    }
 
     @Override
     public Bound<R> bind(CsvFile file, String name) {
@@ -35,6 +53,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         return fields.isEmpty() && !path.isEmpty()
                 ? rows // A file that is read has wanted rows only.
                 : new Filtered<>(
+                        maker,
                         rows,
                         where,
                         fields.stream().filter(maker::isStringComponent).toList()::contains,
@@ -50,6 +69,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
 
     private static final class Filtered<R> extends Bound<R> {
 
+        private final CsvRowMapper<R> maker;
         private final Bound<R> rows;
         private final ConditionNode where;
         private final Predicate<String> isString;
@@ -59,12 +79,14 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         private final ValueSpelling[] spellings;
 
         Filtered(
+                CsvRowMapper<R> maker,
                 Bound<R> rows,
                 ConditionNode where,
                 Predicate<String> isString,
                 Map<String, Values> path,
                 List<String> fields,
                 int[] places) {
+            this.maker = maker;
             this.rows = rows;
             this.where = where;
             this.isString = isString;
@@ -77,6 +99,25 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         @Override
         ValueSpelling spelling(int column) {
             return rows.spelling(column);
+        }
+
+        /** Rows whose fields are all valid are tested on their vectors, if the predicate only needs components. */
+        @Override
+        Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
+            return maker.rowClass()
+                    .flatMap(ScanLayout::of)
+                    .flatMap(layout -> rows.columns(parser, header).flatMap(columns -> {
+                        Map<String, ScanLayout> components = new HashMap<>();
+                        for (int i = 0; i < places.length; i++) {
+                            OptionalInt component = maker.componentOf(fields.get(i));
+                            if (component.isPresent() && columns.place(component.getAsInt()) == places[i]) {
+                                components.put(
+                                        fields.get(i), layout.properties().get(component.getAsInt()));
+                            }
+                        }
+                        return VectorizedConditions.ofParsed(where, components, path)
+                                .map(columns::filteredBy);
+                    }));
         }
 
         @Override

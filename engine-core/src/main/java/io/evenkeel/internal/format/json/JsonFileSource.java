@@ -141,12 +141,12 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return where == null && type != null && !type.checksDecimals() ? Optional.of(type.type()) : Optional.empty();
+        return type != null && !type.checksDecimals() ? Optional.of(type.type()) : Optional.empty();
     }
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return where == null && type != null && type.type().isRecord() ? Optional.of(type.type()) : Optional.empty();
+        return type != null && type.type().isRecord() ? Optional.of(type.type()) : Optional.empty();
     }
 
     @Override

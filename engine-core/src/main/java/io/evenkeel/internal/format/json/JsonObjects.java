@@ -1,6 +1,8 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.internal.format.file.PathColumn;
+import io.evenkeel.internal.format.scan.BatchPredicate;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.RowClass;
@@ -65,9 +67,26 @@ public final class JsonObjects<R> {
                 null);
     }
 
-    /** Returns what reads the rows, if all are wanted and they are instances of a row class. */
-    Optional<RecordReader> records() {
-        return wanted == null && reader instanceof RecordReader record ? Optional.of(record) : Optional.empty();
+    /** Returns the empty batch into which the rows are read; empty if they are read one by one. */
+    Optional<ScanBatch> newBatch() {
+        Optional<ScanBatch> batch =
+                reader instanceof RecordReader record && !record.rowClass().checksDecimals()
+                        ? ScanBatch.of(record.rowClass())
+                        : Optional.empty();
+        if (batch.isPresent() && wanted != null) {
+            wanted.namedComponents().forEach(batch.get()::require);
+        }
+        return batch;
+    }
+
+    /** Returns what reads the wanted rows of the current file into that batch; empty if each must be tested as text. */
+    Optional<LineColumns> columns(ScanBatch into) {
+        Optional<BatchPredicate> predicate = wanted == null ? Optional.empty() : wanted.onVectors(into.layout());
+        if (wanted != null && predicate.isEmpty()) {
+            return Optional.empty();
+        }
+        into.select(predicate.orElse(null));
+        return Optional.of(new LineColumns((RecordReader) reader, into));
     }
 
     /** Called before the first row of each file. */

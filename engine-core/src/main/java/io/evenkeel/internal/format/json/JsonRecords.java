@@ -28,19 +28,18 @@ final class JsonRecords<R> implements Records<R> {
     /** What reads them while a file is open, and which that is. */
     private @Nullable LineColumns plain;
 
-    private String file = "";
+    private @Nullable String file;
+
+    /** Whether the last line was a valid object, wanted or not. */
+    private boolean wasValid;
 
     JsonRecords(LinesOfSplit lines, JsonObjects<R> objects, BadRows badRows, TaskContext context) {
         this.lines = lines;
         this.objects = objects;
         this.badRows = badRows;
         this.context = context;
-        this.batches = objects.records()
-                .map(RecordReader::rowClass)
-                .filter(rows -> !rows.checksDecimals())
-                .flatMap(ScanBatch::of)
-                .map(batch -> new BatchedRows(batch, context))
-                .orElse(null);
+        this.batches =
+                objects.newBatch().map(batch -> new BatchedRows(batch, context)).orElse(null);
     }
 
     @Override
@@ -63,6 +62,7 @@ final class JsonRecords<R> implements Records<R> {
             return false;
         }
         plain = null;
+        file = null;
         while (lines.advance()) {
             R row = row(lines.line());
             if (row != null && !sink.accept(row)) {
@@ -86,9 +86,9 @@ final class JsonRecords<R> implements Records<R> {
             if (row != null) {
                 rows.add(row);
             }
-            if (plain == null || !file.equals(lines.file())) {
-                file = lines.file();
-                plain = row == null ? null : new LineColumns(objects.records().orElseThrow(), rows);
+            if (!lines.file().equals(file)) {
+                file = wasValid ? lines.file() : null;
+                plain = wasValid ? objects.columns(rows).orElse(null) : null;
             }
         }
         return true;
@@ -96,6 +96,7 @@ final class JsonRecords<R> implements Records<R> {
 
     /** The row of a line; null for a blank or a bad one, and for one that is read again in other parts. */
     private @Nullable R row(String line) {
+        wasValid = false;
         if (line.isBlank()) {
             return null;
         }
@@ -104,7 +105,9 @@ final class JsonRecords<R> implements Records<R> {
                 columns = lines.columns();
                 objects.startFile(columns);
             }
-            return objects.read(line);
+            R row = objects.read(line);
+            wasValid = true;
+            return row;
         } catch (BadValueException e) {
             if (lines.rescan()) {
                 return null;

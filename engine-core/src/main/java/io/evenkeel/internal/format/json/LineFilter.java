@@ -2,12 +2,15 @@ package io.evenkeel.internal.format.json;
 
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.predicate.ConditionNode;
+import io.evenkeel.internal.format.scan.BatchPredicate;
+import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.ValueOrder;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.format.text.Values;
+import io.evenkeel.internal.format.text.VectorizedConditions;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -121,6 +125,25 @@ final class LineFilter {
                 }
             }
         }
+    }
+
+    /** Returns the components that the condition names. */
+    Set<Integer> namedComponents() {
+        return Set.copyOf(namedComponents);
+    }
+
+    /** Returns the same test for the valid rows of the current file in vectors; empty if it needs more than their components. */
+    Optional<BatchPredicate> onVectors(ScanLayout layout) {
+        if (isDecidedByPath) {
+            return Optional.of(BatchPredicate.constant(true));
+        }
+        Map<String, ScanLayout> columns = new HashMap<>();
+        for (String name : named) {
+            if (!path.containsKey(name) && componentOf(name) != NONE) {
+                columns.put(name, layout.properties().get(componentOf(name)));
+            }
+        }
+        return VectorizedConditions.ofParsed(condition, columns, path);
     }
 
     /** Whether lines must be looked at: else all of a file that is read are wanted. */

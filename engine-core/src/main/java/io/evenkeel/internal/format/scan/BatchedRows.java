@@ -81,6 +81,11 @@ public final class BatchedRows {
         return before + next;
     }
 
+    /** Returns the position in its batch of the row that a sink is given, if that takes no batches. */
+    public int position() {
+        return next - 1;
+    }
+
     /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that refuses batches. */
     public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
         return sink instanceof ColumnSink ? pushAll(sink, reader) : give(sink);
@@ -127,9 +132,9 @@ public final class BatchedRows {
         if (given == null) {
             return true;
         }
-        if (columns != null) {
+        if (columns != null && given.size() - next >= ColumnRows.FEWEST_ROWS) {
             int before = next;
-            next = given.size() - next < ColumnRows.FEWEST_ROWS ? next : given.offer(next, columns);
+            next = given.offer(next, columns);
             refusals = next == before ? refusals + 1 : 0;
         }
         boolean wantsMore = next >= 0 && (columns == null ? giveEach(given, sink) : giveRest(given, sink));

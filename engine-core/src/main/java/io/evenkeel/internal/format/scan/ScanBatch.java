@@ -1,11 +1,13 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.memory.ScanMemory;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
@@ -50,6 +52,16 @@ public final class ScanBatch {
     /** The batch that the filter decodes its columns into, whose dictionaries count towards this one's. */
     private @Nullable ScanBatch sibling;
 
+    /** The batch of the columns of a reader's own predicate, whose dictionaries count towards this one's. */
+    private @Nullable ScanBatch companion;
+
+    /** Null unless the reader adds rows that it has not tested. */
+    private @Nullable RowSelection selection;
+
+    /** The columns that the reader's predicate needs. */
+    private final BitSet tested = new BitSet();
+
+    private final Vector marks = new Vector();
     private long dictionaryBytes;
     private int capacity = FIRST_ROWS;
     private int size;
@@ -78,7 +90,7 @@ public final class ScanBatch {
 
     /** Leaves out the components that a sink does not read, from the next batch on. */
     void readFor(ColumnSink sink) {
-        readOnly(sink.componentsRead(loops().reads()));
+        readOnly(ComponentReads.union(sink.componentsRead(loops().reads()), tested));
         unexamined = sink;
     }
 
@@ -121,6 +133,51 @@ public final class ScanBatch {
         return sibling;
     }
 
+    /** Returns an empty batch of other rows that shares the memory account. It replaces the last such batch. */
+    public ScanBatch companion(RowClass rows) {
+        companion = of(rows).orElseThrow();
+        companion.account = bytes -> reserve();
+        return companion;
+    }
+
+    /** Returns how the rows are split into columns. */
+    public ScanLayout layout() {
+        return layout;
+    }
+
+    /** Keeps a component from being pruned, so that a predicate may {@linkplain #select test} it. */
+    public void require(int component) {
+        tested.or(layout.properties().get(component).form().columns());
+    }
+
+    /**
+     * Sets the predicate for the rows that are {@link #added} from now on; null if all pass. Those that fail it are not
+     * delivered.
+     */
+    public void select(@Nullable BatchPredicate predicate) {
+        if (selection == null && predicate != null) {
+            selection = new RowSelection(vectors.vectors());
+        }
+        if (selection != null) {
+            selection.use(predicate, size);
+        }
+    }
+
+    /** Stores the positions of the rows that pass a test, and returns their number. */
+    public int find(BatchPredicate predicate, int[] into) {
+        if (size == 0) {
+            return 0;
+        }
+        long[] passes = marks.open(size);
+        predicate.mark(vectors.vectors(), size, passes);
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            into[count] = row;
+            count += (int) passes[row];
+        }
+        return count;
+    }
+
     /** Makes the batch full. */
     public void end() {
         capacity = size;
@@ -150,14 +207,19 @@ public final class ScanBatch {
         size += rows;
     }
 
-    /** Adds a record. */
+    /** Adds a record, to which no {@linkplain #select predicate} is applied. */
     public void add(Object row) {
+        if (selection != null) {
+            selection.exempt(size);
+        }
         vectors.store(row, size++);
     }
 
-    /** Returns the rows that were added, which are valid until {@link #clear}. */
+    /** Returns the rows that were added and pass the predicate, which are valid until {@link #clear}. */
     ColumnRows rows() {
-        return vectors.rows(size, wantedColumns);
+        int passed = selection == null ? size : selection.select(size);
+        ColumnRows all = vectors.rows(size, wantedColumns);
+        return selection == null || passed == size ? all : all.only(selection.positions(), passed);
     }
 
     /** Returns the function that creates the row at a position. It is valid until {@link #clear}. */
@@ -177,6 +239,9 @@ public final class ScanBatch {
             Collections.max(shared, Comparator.comparingLong(VectorWriter::bytes))
                     .forget();
         }
+        if (selection != null) {
+            selection.clear();
+        }
         size = 0;
         capacity = Batch.MAX_ROWS;
     }
@@ -194,7 +259,9 @@ public final class ScanBatch {
 
     /** Returns whether the dictionaries may keep their size. */
     private boolean reserve() {
-        long bytes = dictionaryBytes + (sibling == null ? 0 : sibling.dictionaryBytes);
+        long bytes = dictionaryBytes
+                + (sibling == null ? 0 : sibling.dictionaryBytes)
+                + (companion == null ? 0 : companion.dictionaryBytes);
         return bytes <= MAX_DICTIONARY_BYTES && account.test(bytes - bytes % ACCOUNTING_STEP);
     }
 }

@@ -67,6 +67,11 @@ public record ScanLayout(
                 : Optional.of(new Builder(count, new HashSet<>(Set.of(rowClass.type()))).values(rowClass));
     }
 
+    /** Returns the class of the values. */
+    public Class<?> valueType() {
+        return form.valueType();
+    }
+
     /** Returns the index in the {@link RecordShape} of each property. */
     private static Optional<int[]> componentsOf(RowClass rowClass) {
         Class<?> type = rowClass.type();

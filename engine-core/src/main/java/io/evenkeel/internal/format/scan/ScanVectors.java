@@ -51,6 +51,10 @@ final class ScanVectors {
         return loops;
     }
 
+    Vector[] vectors() {
+        return vectors;
+    }
+
     ComponentWriter root() {
         return root;
     }

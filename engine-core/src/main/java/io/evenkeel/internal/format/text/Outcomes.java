@@ -49,15 +49,7 @@ public final class Outcomes {
     /** Returns a superset of the possible outcomes. */
     public static int of(ConditionNode condition, Known known) {
         if (condition instanceof ConditionNode.Compared compared) {
-            return ofSides(
-                    known.of(compared.column()).sides(compared.value()),
-                    switch (compared.comparison()) {
-                        case EQUAL -> Values.EQUAL;
-                        case LESS -> Values.BELOW;
-                        case AT_MOST -> Values.BELOW | Values.EQUAL;
-                        case GREATER -> Values.ABOVE;
-                        case AT_LEAST -> Values.ABOVE | Values.EQUAL;
-                    });
+            return ofSides(known.of(compared.column()).sides(compared.value()), sidesOf(compared.comparison()));
         } else if (condition instanceof ConditionNode.Missing missing) {
             Values values = known.of(missing.column());
             return (values.mayBeNull() ? TRUE : 0) | (values.mayBeThere() ? FALSE : 0);
@@ -72,6 +64,17 @@ public final class Outcomes {
             return (inner & UNKNOWN) | (inner & TRUE) << 1 | (inner & FALSE) >>> 1;
         }
         throw new IllegalArgumentException("not a predicate: " + condition);
+    }
+
+    /** Returns the bits of {@link Values} for which a comparison is true. */
+    static int sidesOf(ConditionNode.Comparison comparison) {
+        return switch (comparison) {
+            case EQUAL -> Values.EQUAL;
+            case LESS -> Values.BELOW;
+            case AT_MOST -> Values.BELOW | Values.EQUAL;
+            case GREATER -> Values.ABOVE;
+            case AT_LEAST -> Values.ABOVE | Values.EQUAL;
+        };
     }
 
     private static int ofSides(int sides, int wanted) {

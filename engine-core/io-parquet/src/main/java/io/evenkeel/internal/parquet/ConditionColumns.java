@@ -1,0 +1,115 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.format.scan.BatchPredicate;
+import io.evenkeel.internal.format.scan.ComponentWriter;
+import io.evenkeel.internal.format.scan.ScanBatch;
+import io.evenkeel.internal.format.scan.ScanLayout;
+import io.evenkeel.internal.format.scan.ValueRange;
+import io.evenkeel.internal.format.text.Outcomes;
+import io.evenkeel.internal.format.text.Values;
+import io.evenkeel.internal.format.text.VectorizedConditions;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Schema;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.schema.PrimitiveType;
+
+/**
+ * Finds the rows of one file that satisfy the predicate of {@code where}. It decodes the predicate's columns in their stored
+ * types into a batch of its own, since the rows may have them as other types, or not at all. Confined to one thread.
+ */
+final class ConditionColumns {
+
+    /** A predicate on more columns is evaluated row by row. */
+    static final int MAX_COLUMNS = 128;
+
+    private final FileCondition condition;
+    private final boolean hasUsableStatistics;
+    private final ScanBatch batch;
+    private final BatchPredicate predicate;
+
+    /** The readers and the names of the columns of the batch. */
+    private final Map<ComponentWriter, ColumnNode> readers = new LinkedHashMap<>();
+
+    private final Map<String, ComponentWriter> writers = new HashMap<>();
+
+    /** @param owner the batch of the rows, whose memory account it shares */
+    ConditionColumns(FileCondition condition, Footer footer, ScanBatch owner) {
+        this.condition = condition;
+        this.hasUsableStatistics = footer.metadata().hasUsableStatistics(footer.columns(), condition.columns());
+        List<ScalarReading> readings = new ArrayList<>();
+        // A schema needs a column, and may not allow the names that a file has.
+        List<Schema.Column> columns = new ArrayList<>(List.of(new Schema.Column("unused", ColumnType.STRING)));
+        for (String name : condition.columns()) {
+            PrimitiveType stored = footer.columns().getType(name).asPrimitiveType();
+            ScalarReading reading = footer.metadata().applyTo(ScalarReading.ofAny(stored, name));
+            Class<?> type = Decodings.natural(stored).orElseThrow();
+            if (type != Void.class) {
+                readings.add(reading);
+                columns.add(new Schema.Column("column" + readings.size(), ColumnType.of(type)));
+            }
+        }
+        RowClass rows = RowClass.of(Schema.of(columns));
+        this.batch = owner.companion(rows);
+        Map<String, ScanLayout> layouts = new HashMap<>();
+        for (int i = 1; i <= readings.size(); i++) {
+            ScalarReading reading = readings.get(i - 1);
+            readers.put(
+                    batch.column(i), new ColumnNode(reading, rows.properties().get(i)));
+            writers.put(reading.place(), batch.column(i));
+            layouts.put(reading.place(), batch.layout().properties().get(i));
+        }
+        this.predicate = VectorizedConditions.of(condition.condition(), layouts, condition::known);
+    }
+
+    /** Starts a row group. */
+    void begin(Map<List<String>, ColumnChunkMetaData> chunks, Footer footer) {
+        readers.values().forEach(reader -> reader.begin(chunks, footer));
+    }
+
+    /** Returns whether the statistics allow rows of the current row group to match, by the first row of each range. */
+    NavigableMap<Long, Boolean> admitted(int group, ScanStatistics statistics) {
+        return hasUsableStatistics && !readers.isEmpty()
+                ? statistics.admitted(group, this::admits, readers)
+                : new TreeMap<>(Map.of(0L, true));
+    }
+
+    private boolean admits(Map<ComponentWriter, ValueRange> ranges) {
+        return Outcomes.canBeTrue(condition.condition(), name -> {
+            ComponentWriter column = writers.get(name);
+            if (column == null) {
+                return condition.known(name);
+            }
+            ValueRange range = Objects.requireNonNull(ranges.get(column));
+            // Raw bytes may be of a type without an order, such as INTERVAL.
+            return range.min() instanceof byte[] || range.max() instanceof byte[]
+                    ? new Values.Range(null, null, range.mayBeNull(), range.mayBePresent())
+                    : new Values.Range(range.min(), range.max(), range.mayBeNull(), range.mayBePresent());
+        });
+    }
+
+    /**
+     * Stores the indexes of the rows of a span that match, and returns their number. A failure is recorded in the span.
+     *
+     * @param span starts at position 0
+     */
+    int select(RowSpan span, int[] into, Supplier<ChunkPages> pages) {
+        batch.clear();
+        readers.forEach((writer, reader) -> {
+            if (span.size() > 0) {
+                reader.read(writer, span, List.of(), pages);
+            }
+        });
+        batch.added(span.size());
+        return batch.find(predicate, into);
+    }
+}
