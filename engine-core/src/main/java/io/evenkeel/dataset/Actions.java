@@ -6,7 +6,6 @@ import io.evenkeel.function.SerializableConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
-import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.Combiners;
@@ -17,27 +16,27 @@ import io.evenkeel.internal.exec.operator.BuiltInAction;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowCount;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.result.DriverHeap;
 import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultWriter;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 
 /** The per-partition part of each action. Stateless. */
 final class Actions {
 
     private static final int CHECK_EVERY = 1 << 12;
-    private static final int MIN_KEPT_ROW_BYTES = 64;
 
     private Actions() {}
 
@@ -82,35 +81,22 @@ final class Actions {
         };
     }
 
-    /** Returns the smallest rows by a comparator, sorted. */
-    static <T> PartitionAction<T, List<T>> smallest(int most, SerializableComparator<? super T> order) {
+    /**
+     * Returns the smallest rows by a comparator, sorted.
+     *
+     * @param key what the comparator compares; null if that is not known
+     */
+    static <T> PartitionAction<T, List<T>> smallest(
+            int most, SerializableComparator<? super T> order, SmallestRows.@Nullable Key<T, ?> key) {
         DriverHeap driver = DriverHeap.current();
         return PartitionAction.ofAnyPartitions((rows, context) -> {
-            ResultBudget budget = new ResultBudget("the result of one partition", driver.bytes());
-            PriorityQueue<T[]> kept = new PriorityQueue<>((left, right) -> order.compare(right[0], left[0]));
-            rows.forEachRemaining(row -> {
-                if (kept.size() < most) {
-                    budget.allocate(MIN_KEPT_ROW_BYTES + Math.max(0, ObjectSizes.flat(row)));
-                    kept.add(boxed(ValueCopier.retained(row)));
-                } else if (most > 0 && order.compare(row, kept.element()[0]) < 0) {
-                    kept.remove();
-                    kept.add(boxed(ValueCopier.retained(row)));
-                }
-                return true;
-            });
-            List<T> sorted = new ArrayList<>();
-            kept.forEach(box -> sorted.add(box[0]));
-            sorted.sort(order);
+            SmallestRows<T> heap =
+                    new SmallestRows<>(most, order, new ResultBudget("the result of one partition", driver.bytes()));
+            rows.forEachRemaining(key == null ? heap : heap.filteredBy(key));
             ResultWriter<T> smallest = new ResultWriter<>(context.codecs(), driver);
-            sorted.forEach(smallest::add);
+            heap.sorted().forEach(smallest::add);
             return smallest.finish();
         });
-    }
-
-    /** Wraps a row in an array, because rows may be null and the queue rejects null. */
-    @SuppressWarnings("unchecked") // the array's class is never inspected
-    private static <T> T[] boxed(T row) {
-        return (T[]) new Object[] {row};
     }
 
     /** Reduces a partition to a list of one row, or to an empty list if it has no rows. */
@@ -168,14 +154,15 @@ final class Actions {
     static <T> PartitionAction<T, Boolean> forEach(SerializableConsumer<? super T> function) {
         PartitionAction<T, Boolean> calling = PartitionAction.ofAnyPartitions((rows, context) -> {
             int[] sinceCheck = {0};
-            rows.forEachRemaining(row -> {
+            Sink<T> each = row -> {
                 if (++sinceCheck[0] == CHECK_EVERY) {
                     sinceCheck[0] = 0;
                     context.checkCancelled();
                 }
                 function.accept(row);
                 return true;
-            });
+            };
+            rows.forEachRemaining(RowWiseSink.calling(each, function));
             return true;
         });
         return new MergeableAction<>(calling, function, null);
@@ -193,13 +180,14 @@ final class Actions {
             SerializableToDoubleFunction<? super T> number, HistogramBounds bounds) {
         return PartitionAction.ofAnyPartitions((rows, context) -> {
             long[] counts = new long[bounds.ranges()];
-            rows.forEachRemaining(row -> {
+            Sink<T> each = row -> {
                 int range = bounds.rangeOf(number.applyAsDouble(row));
                 if (range >= 0) {
                     counts[range]++;
                 }
                 return true;
-            });
+            };
+            rows.forEachRemaining(RowWiseSink.calling(each, number));
             return counts;
         });
     }

@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actions of a dataset. Each method runs a job and waits for it, unless it states otherwise. Interrupting the
@@ -265,7 +266,10 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
             CallSite site, int rows, SerializableFunction<? super T, ? extends C> field, boolean isReversed) {
         if (Purity.isPure(field)) {
             SerializableComparator<T> order = SerializableComparator.<T, C>comparing(field);
-            return smallest(site, rows, isReversed ? order.reversed() : order);
+            SerializableComparator<C> ofKeys = SerializableComparator.<C, C>comparing(key -> key);
+            return isReversed
+                    ? smallest(site, rows, order.reversed(), new SmallestRows.Key<>(field, ofKeys.reversed()))
+                    : smallest(site, rows, order, new SmallestRows.Key<>(field, ofKeys));
         }
         SerializableComparator<Pair<C, T>> order = DecoratedRows.byField();
         List<T> found = new ArrayList<>();
@@ -281,8 +285,13 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
     }
 
     private List<T> smallest(CallSite site, int rows, SerializableComparator<? super T> order) {
+        return smallest(site, rows, order, null);
+    }
+
+    private List<T> smallest(
+            CallSite site, int rows, SerializableComparator<? super T> order, SmallestRows.@Nullable Key<T, ?> key) {
         requireNotNegative(site, rows);
-        List<T> sorted = answersOf(site, Actions.<T>smallest(rows, order));
+        List<T> sorted = answersOf(site, Actions.<T>smallest(rows, order, key));
         DriverFunctions.sort(site, sorted, order);
         return new ArrayList<>(sorted.subList(0, Math.min(rows, sorted.size())));
     }

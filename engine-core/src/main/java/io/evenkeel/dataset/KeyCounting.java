@@ -8,7 +8,9 @@ import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySample;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
@@ -52,7 +54,7 @@ final class KeyCounting {
             Codec<Object> codec = context.codecs().tagged();
             ByteWriter encoded = new ByteWriter(64);
             long[] seen = {0};
-            rows.forEachRemaining(row -> {
+            Sink<Object> each = row -> {
                 seen[0]++;
                 if (fraction >= 1 || random.nextDouble() < fraction) {
                     Object found = key.apply(row);
@@ -67,7 +69,8 @@ final class KeyCounting {
                     }
                 }
                 return true;
-            });
+            };
+            rows.forEachRemaining(RowWiseSink.calling(each, key));
             return new Counted(seen[0], sketcher.finish());
         };
     }

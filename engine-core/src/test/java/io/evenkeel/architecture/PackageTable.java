@@ -106,7 +106,7 @@ final class PackageTable {
         "optimizer: codec format.scan exec.window optimizer.rule lambda plan checkpoint file format.file packing format.compression operator exec.operator exec.aggregate exec.project codegen storage "
                 + BASE,
         // the public API
-        "dataset: exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
+        "dataset: exec.project exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
                 + " exec.aggregate shuffle codec memory storage config event.log event stats "
                 + BASE,
         "inspect: command dataset format.text format.file " + BASE,

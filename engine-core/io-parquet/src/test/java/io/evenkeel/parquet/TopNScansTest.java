@@ -97,6 +97,21 @@ final class TopNScansTest {
     }
 
     @Test
+    void actionsByAFieldDecodeFewRows() {
+        List<Visit> slowest = VISITS.stream().sorted(SLOWEST).toList();
+        BiConsumer<EngineSession, Dataset<Visit>> top = (session, visits) -> assertThat(visits.top(50, Visit::millis))
+                .allMatch(visit -> visit.equals(VISITS.get(visit.id())))
+                .map(Visit::millis)
+                .isEqualTo(slowest.stream().limit(50).map(Visit::millis).toList());
+        BiConsumer<EngineSession, Dataset<Visit>> min = (session, visits) ->
+                assertThat(visits.min(Visit::country).orElseThrow().country()).isNull();
+
+        assertThat(rowsPassed("", top)).isLessThan(ROWS / 2);
+        assertThat(rowsPassed("", min)).isLessThan(ROWS / 2);
+        assertThat(rowsPassed("EliminatePureCalls", top)).isGreaterThanOrEqualTo(ROWS);
+    }
+
+    @Test
     void seesThroughAPureMap() {
         long passed = rowsPassed(
                 "",

@@ -18,24 +18,31 @@ public final class RowWiseSink implements ColumnSink {
     private final Sink<Object> sink;
     private final Function<ComponentReads, @Nullable BitSet> components;
     private final Supplier<PartsRead> parts;
+    private final @Nullable DynamicFilter filter;
 
     @SuppressWarnings("unchecked") // what flows is what the user's types say
     private RowWiseSink(
-            Sink<?> sink, Function<ComponentReads, @Nullable BitSet> components, Supplier<PartsRead> parts) {
+            Sink<?> sink,
+            Function<ComponentReads, @Nullable BitSet> components,
+            Supplier<PartsRead> parts,
+            @Nullable DynamicFilter filter) {
         this.sink = (Sink<Object>) sink;
         this.components = components;
         this.parts = parts;
+        this.filter = filter;
     }
 
     /** Returns the sink itself if it accepts batches, and otherwise an adapter. */
     public static ColumnSink of(Sink<?> sink) {
-        return sink instanceof ColumnSink columns ? columns : new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL);
+        return sink instanceof ColumnSink columns
+                ? columns
+                : new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL, null);
     }
 
     /** Adapts a sink that passes rows on to another one without reading them, so that a scan can still prune columns. */
     public static ColumnSink before(Sink<?> sink, Sink<?> next) {
         ColumnSink reader = of(next);
-        return new RowWiseSink(sink, reader::componentsRead, reader::partsRead);
+        return new RowWiseSink(sink, reader::componentsRead, reader::partsRead, null);
     }
 
     /** Adapts a sink that only passes each row to a user function, so that a scan can prune what that does not read. */
@@ -43,7 +50,18 @@ public final class RowWiseSink implements ColumnSink {
         return new RowWiseSink(
                 sink,
                 reads -> reads.components(function),
-                () -> FunctionReads.of(function).read(PartsRead.ALL));
+                () -> FunctionReads.of(function).read(PartsRead.ALL),
+                null);
+    }
+
+    /** Adapts a sink that ignores the rows that a filter rejects, so that a scan need not decode all their columns. */
+    public static ColumnSink ignoring(Sink<?> sink, DynamicFilter filter) {
+        return new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL, filter);
+    }
+
+    @Override
+    public @Nullable DynamicFilter dynamicFilter() {
+        return filter;
     }
 
     @Override

@@ -31,10 +31,11 @@ public final class RowPredicate {
         }
 
         public String reason() {
-            return getMessage()
-                    + (isValidValue
-                            ? "; use a constant of the column's type, declare another type, or use filter(…)"
-                            : "");
+            String reason = String.valueOf(getMessage());
+            return isValidValue
+                    ? reason.replace(ValueOrder.ADVICE, "") + ValueOrder.ADVICE
+                            + ", declare another type, or use filter(…)"
+                    : reason;
         }
     }
 

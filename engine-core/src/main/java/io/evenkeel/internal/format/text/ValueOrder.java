@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares column values with the constants of predicates. Stateless. */
 public final class ValueOrder {
 
+    static final String ADVICE = "; use a constant of the column's type";
+
     private ValueOrder() {}
 
     /**
@@ -108,7 +110,7 @@ public final class ValueOrder {
                 "column '" + column + "' has values of the type " + type.getSimpleName()
                         + ", which can't be compared with " + constant + " ("
                         + constant.getClass().getSimpleName() + ")"
-                        + (constant instanceof String ? "; use a constant of the column's type" : ""));
+                        + (constant instanceof String ? ADVICE : ""));
     }
 
     /** Parses a string as a value of a class; empty if it is invalid. */
