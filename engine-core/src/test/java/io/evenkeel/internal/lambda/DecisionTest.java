@@ -127,7 +127,7 @@ class DecisionTest {
     }
 
     @Test
-    @SuppressWarnings("CollectionIncompatibleType") // a Long never equals an Integer
+    @SuppressWarnings({"CollectionIncompatibleType", "DistinctVarargsChecker"}) // filters may have such mistakes
     void aShortImmutableListIsComparedElementByElement() {
         List<Integer> ids = List.of(3, 5);
         List<Long> counts = List.of(7L);
