@@ -112,11 +112,7 @@ final class Expressions {
             case 10 ->
                 source.pick("Math.max(", "Math.min(", "Long.compare(") + number(row, depth) + ", " + number(row, 0)
                         + ")";
-            case 11 ->
-                source.pick(
-                        "Optional.of(1).map(" + x + " -> " + number(row, depth) + ").get()",
-                        "((LongSupplier) @::b).getAsLong()",
-                        number("((Supplier<Row>) () -> " + row + ").get()", 0));
+            case 11 -> "((LongSupplier) @::b).getAsLong()";
             default -> functions.counted(number(row, depth));
         };
     }
@@ -126,7 +122,7 @@ final class Expressions {
         if (source.oneIn(8)) {
             return "invoke(" + functions.function("Row", "Long", body) + "(), @)";
         }
-        String method = switch (source.below(8)) {
+        String method = switch (source.below(10)) {
             case 0 -> "(Object o) { return o instanceof Row r ? " + body + " : 0; }";
             case 1 ->
                 "(Row r) { long n = 0; for (int i = 0; i < (r.a() & 1) + 1; i++) { n += " + body
@@ -140,6 +136,8 @@ final class Expressions {
             case 4 -> "(Row held) { HELD.get()[0] = held; Row r = HELD.get()[0]; return " + body + "; }";
             case 5 -> "(Row r) { return r == PIVOT ? 1 : #(PIVOT) + " + body + "; }";
             case 6 -> "(Row... all) { Row r = all[0]; return " + body + "; }";
+            case 7 -> "(Row r) { return Optional.of(1).map(unused -> " + body + ").get(); }";
+            case 8 -> "(Row captured) { Supplier<Row> get = () -> captured; Row r = get.get(); return " + body + "; }";
             default -> "(Row r) { return " + body + "; }";
         };
         return source.declare("static long #" + method) + "(@)";
