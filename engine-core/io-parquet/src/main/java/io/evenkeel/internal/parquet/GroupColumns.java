@@ -26,9 +26,9 @@ import org.apache.parquet.io.SeekableInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads adjacent row groups of one file into the vectors of a batch. Unused columns are not read. If the reader has a predicate or pure filters follow the scan, it
- * skips row groups and pages by their statistics, decodes the filters' columns first, and the others only for the rows that pass.
- * Confined to one thread; the caller that opens it closes it.
+ * Reads adjacent row groups of one file into the vectors of a batch. Unused columns are not read. If the reader has a predicate
+ * or pure filters follow the scan, it skips row groups and pages by their statistics, decodes the tested columns first, and the
+ * others only for the rows that pass. Confined to one thread; the caller that opens it closes it.
  */
 final class GroupColumns implements Closeable {
     /** The read-ahead per column: small for local files to stay in the CPU cache, and large for slow remote requests. */

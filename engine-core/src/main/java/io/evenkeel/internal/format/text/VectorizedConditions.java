@@ -21,6 +21,9 @@ public final class VectorizedConditions {
 
     private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class);
 
+    /** These bits have the same meaning in {@link BatchPredicate#compared}. */
+    private static final int ALL_SIDES = Values.BELOW | Values.EQUAL | Values.ABOVE | Values.APART;
+
     private final Map<String, ScanLayout> columns;
     private final Function<String, Values> constants;
 
@@ -122,23 +125,29 @@ public final class VectorizedConditions {
 
     private static Optional<BatchPredicate> onWords(ConditionNode leaf, boolean isNegated, ScanLayout column) {
         Class<?> type = typeOf(column);
-        boolean isInteger = INTEGERS.contains(type);
-        boolean keepsValues = leaf instanceof ConditionNode.Typed typed
-                && (typed.type() == type || (isInteger && INTEGERS.contains(typed.type())));
-        if (!((keepsValues ? ((ConditionNode.Typed) leaf).condition() : leaf)
-                instanceof ConditionNode.Compared compared)) {
+        ConditionNode untyped = leaf;
+        if (leaf instanceof ConditionNode.Typed typed
+                && (typed.type() == type || INTEGERS.containsAll(List.of(type, typed.type())))) {
+            untyped = typed.condition(); // the conversion changes no value
+        }
+        if (!(untyped instanceof ConditionNode.Compared compared)
+                || !(widened(compared.value(), type) instanceof Comparable<?> constant)
+                || constant.equals(Double.NaN)) {
             return Optional.empty();
         }
-        Object constant = compared.value();
-        if (INTEGERS.contains(constant.getClass())) {
-            long integer = ((Number) constant).longValue();
-            constant = type == BigDecimal.class
-                    ? BigDecimal.valueOf(integer)
-                    : type == Double.class ? (Object) (double) integer : (Object) integer;
-        }
         int sides = Outcomes.sidesOf(compared.comparison());
-        return constant instanceof Comparable<?> comparable && !constant.equals(Double.NaN)
-                ? BatchPredicate.compared(column, comparable, isNegated ? ~sides & (Values.NULL - 1) : sides)
-                : Optional.empty();
+        return BatchPredicate.compared(column, constant, isNegated ? ALL_SIDES & ~sides : sides);
+    }
+
+    /** Returns an integer in the class in which it is compared with values of a type, and other constants as they are. */
+    private static Object widened(Object constant, Class<?> type) {
+        if (!INTEGERS.contains(constant.getClass())) {
+            return constant;
+        }
+        Number integer = (Number) constant;
+        if (type == Double.class) {
+            return integer.doubleValue();
+        }
+        return type == BigDecimal.class ? BigDecimal.valueOf(integer.longValue()) : Long.valueOf(integer.longValue());
     }
 }
