@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Loads the classes that bytecode names, and the bytecode of user classes. Thread-safe. */
@@ -41,6 +42,12 @@ public final class ClassFiles {
 
     public static MethodType methodType(String descriptor, Class<?> context) {
         return MethodType.fromMethodDescriptorString(descriptor, context.getClassLoader());
+    }
+
+    /** Returns whether an instruction creates a lambda that is not serializable, and has no marker interfaces or bridges. */
+    public static boolean isPlainLambda(InvokeDynamicInsnNode site) {
+        return site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+                && site.bsm.getName().equals("metafactory");
     }
 
     public static boolean isJdk(Class<?> type) {

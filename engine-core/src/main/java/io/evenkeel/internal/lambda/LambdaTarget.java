@@ -30,8 +30,7 @@ public record LambdaTarget(int kind, Class<?> owner, String name, MethodType typ
 
     /** Returns the target of an instruction that creates a lambda which is not serializable; otherwise empty. */
     static Optional<LambdaTarget> of(InvokeDynamicInsnNode call, Class<?> context) {
-        if (!call.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
-                || !call.bsm.getName().equals("metafactory")) {
+        if (!ClassFiles.isPlainLambda(call)) {
             return Optional.empty();
         }
         Handle target = (Handle) call.bsmArgs[1];

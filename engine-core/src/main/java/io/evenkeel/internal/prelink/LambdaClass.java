@@ -44,12 +44,6 @@ final class LambdaClass {
         addInterfaceMethod();
     }
 
-    /** Serializable lambdas, and those with marker interfaces or bridges, use {@code altMetafactory} instead. */
-    static boolean isPlainLambda(InvokeDynamicInsnNode site) {
-        return site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
-                && site.bsm.getName().equals("metafactory");
-    }
-
     ClassNode node() {
         return node;
     }

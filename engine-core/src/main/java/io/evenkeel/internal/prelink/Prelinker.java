@@ -1,5 +1,6 @@
 package io.evenkeel.internal.prelink;
 
+import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.Prelinked;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ final class Prelinker {
                 if (!(instruction instanceof InvokeDynamicInsnNode site)) {
                     continue;
                 }
-                if (LambdaClass.isPlainLambda(site)) {
+                if (ClassFiles.isPlainLambda(site)) {
                     method.instructions.set(site, linkLambda(type, site, lambdas++));
                     changed.put(type.name, type);
                 } else if (RecordMethods.isEqualsOrHashCode(site)) {

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.internal.format.scan.BatchPredicate;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.ScanLayout;
@@ -35,7 +34,6 @@ final class ConditionColumns {
     private final FileCondition condition;
     private final boolean hasUsableStatistics;
     private final ScanBatch batch;
-    private final BatchPredicate predicate;
 
     /** The readers and the names of the columns of the batch. */
     private final Map<ComponentWriter, ColumnNode> readers = new LinkedHashMap<>();
@@ -68,7 +66,7 @@ final class ConditionColumns {
             writers.put(reading.place(), batch.column(i));
             layouts.put(reading.place(), batch.layout().properties().get(i));
         }
-        this.predicate = VectorizedConditions.of(condition.condition(), layouts, condition::known);
+        batch.select(VectorizedConditions.of(condition.condition(), layouts, condition::known));
     }
 
     /** Starts a row group. */
@@ -110,6 +108,6 @@ final class ConditionColumns {
             }
         });
         batch.added(span.size());
-        return batch.find(predicate, into);
+        return batch.find(into);
     }
 }

@@ -7,7 +7,6 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.memory.ScanMemory;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
@@ -61,7 +61,6 @@ public final class ScanBatch {
     /** The columns that the reader's predicate needs. */
     private final BitSet tested = new BitSet();
 
-    private final Vector marks = new Vector();
     private long dictionaryBytes;
     private int capacity = FIRST_ROWS;
     private int size;
@@ -163,18 +162,11 @@ public final class ScanBatch {
         }
     }
 
-    /** Stores the positions of the rows that pass a test, and returns their number. */
-    public int find(BatchPredicate predicate, int[] into) {
-        if (size == 0) {
-            return 0;
-        }
-        long[] passes = marks.open(size);
-        predicate.mark(vectors.vectors(), size, passes);
-        int count = 0;
-        for (int row = 0; row < size; row++) {
-            into[count] = row;
-            count += (int) passes[row];
-        }
+    /** Stores the positions of the rows that pass the {@linkplain #select predicate}, and returns their number. */
+    public int find(int[] into) {
+        RowSelection rows = Objects.requireNonNull(selection, "there is no predicate");
+        int count = rows.select(size);
+        System.arraycopy(rows.positions(), 0, into, 0, count);
         return count;
     }
 

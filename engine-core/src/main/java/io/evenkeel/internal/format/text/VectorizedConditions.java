@@ -4,7 +4,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.scan.BatchPredicate;
 import io.evenkeel.internal.format.scan.ScanLayout;
-import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +93,7 @@ public final class VectorizedConditions {
     }
 
     private static Class<?> typeOf(ScanLayout column) {
-        return MethodType.methodType(column.valueType()).wrap().returnType();
+        return ConditionRewrites.boxed(column.valueType());
     }
 
     /** Negations move to the leaves, where the unknown outcome of a comparison with null counts as false. */
