@@ -8,8 +8,7 @@ import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Closure;
 import io.evenkeel.internal.lambda.Value.Computed;
-import io.evenkeel.internal.lambda.Value.Cursor;
-import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Container;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import java.lang.invoke.MethodType;
@@ -19,7 +18,6 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,14 +43,26 @@ final class Calls {
     final Findings findings;
     final ValueOperations values;
     private final JdkCalls jdk;
+
+    /** Null if the analysis does not ask what is read. */
+    private final @Nullable ContainerCalls containers;
+
     private final Map<Call, Value> results = new HashMap<>();
     private final Set<Call> active = new HashSet<>();
     private int instructions;
 
-    Calls(Findings findings) {
+    /** @param elements what {@link #elements} returned in the previous pass */
+    Calls(Findings findings, Map<Object, Value> elements) {
         this.findings = findings;
         this.values = new ValueOperations(findings);
         this.jdk = new JdkCalls(findings, values);
+        this.containers =
+                findings.harmless == null && findings.path == null ? new ContainerCalls(this, elements) : null;
+    }
+
+    /** Returns the elements of the collections that the function allocates, by allocation site. */
+    Map<Object, Value> elements() {
+        return containers == null ? Map.of() : containers.stored();
     }
 
     /** Charges one instruction to the budget. */
@@ -86,6 +96,9 @@ final class Calls {
             });
         } else if (receiver == Special.NULL) {
             return values.compute(resolved.getReturnType()); // throws before it reads anything
+        } else if (receiver instanceof Closure closure && closure.method().equals(MethodResolver.signature(resolved))) {
+            Value result = lambda(closure.target(), closure.captured(), arguments.subList(1, arguments.size()));
+            return values.convert(result, resolved.getReturnType());
         }
         Method target = null;
         if ((resolved.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL)) != 0
@@ -95,8 +108,7 @@ final class Calls {
             target = MethodResolver.select(receiver.type(), resolved);
         }
         if (target == null) {
-            Value modelled = findings.modelled(resolved, arguments);
-            modelled = modelled != null ? modelled : forEach(resolved, arguments);
+            Value modelled = modelled(resolved, arguments);
             return modelled != null ? modelled : jdk.onUnknownReceiver(resolved, arguments);
         } else if (receiver instanceof Captured function && target.getDeclaringClass() == function.type()) {
             List<Value> rest = arguments.subList(1, arguments.size());
@@ -114,10 +126,15 @@ final class Calls {
         return direct(target, arguments);
     }
 
+    private @Nullable Value modelled(Method method, List<Value> arguments) {
+        return containers == null ? findings.modelled(method, arguments) : containers.call(method, arguments);
+    }
+
     private static boolean hasExactClass(Value value) {
         Class<?> type = value.type();
         return value instanceof Captured
                 || value instanceof Instance
+                || (value instanceof Container container && container.site() != null)
                 || (Modifier.isFinal(type.getModifiers()) && !type.isArray())
                 || ConstantClasses.isValue(type);
     }
@@ -132,7 +149,6 @@ final class Calls {
     }
 
     /** Does what the class generated for a lambda does: adapts the arguments and calls the implementation. */
-    @CanIgnoreReturnValue
     private Value lambda(LambdaTarget target, List<Value> captured, List<Value> passed) {
         List<Value> arguments = new ArrayList<>(captured);
         for (int i = 0; i < passed.size(); i++) {
@@ -140,7 +156,7 @@ final class Calls {
             arguments.add(values.convert(argument, target.operand(arguments.size())));
         }
         return target.isConstructor()
-                ? construct(target.owner(), target.type(), arguments)
+                ? construct(target.owner(), target.type(), arguments, target)
                 : invoke(target.opcode(), target.owner(), target.name(), target.type(), arguments);
     }
 
@@ -148,7 +164,7 @@ final class Calls {
      * Interprets the creation of a lambda. Unknown code may call it later with any arguments and read all of its result,
      * but reaches the captured values only through its body.
      */
-    private Value closure(LambdaTarget target, Class<?> type, List<Value> operands) {
+    private Value closure(LambdaTarget target, Class<?> type, String method, List<Value> operands) {
         findings.unknown("creates a lambda", List.of(), type);
         List<Value> captured = new ArrayList<>();
         for (Value operand : operands) {
@@ -161,32 +177,16 @@ final class Calls {
                     .toList();
             findings.consume(lambda(target, captured, unknown));
         }
-        return new Closure(type, target, captured);
+        return new Closure(type, method, target, captured);
     }
 
-    /** Interprets {@code forEach} on a part of the input, or {@code forEachRemaining} on its iterator; null for other calls. */
-    private @Nullable Value forEach(Method method, List<Value> arguments) {
-        Input iterable = null;
-        if (method.getDeclaringClass() == Iterable.class && method.getName().equals("forEach")) {
-            iterable = arguments.get(0) instanceof Input input ? input : null;
-        } else if (method.getDeclaringClass() == Iterator.class
-                && method.getName().equals("forEachRemaining")) {
-            iterable = arguments.get(0) instanceof Cursor cursor ? cursor.iterable() : null;
-        }
-        if (iterable == null || !(arguments.get(1) instanceof Closure action)) {
-            return null;
-        }
-        Input element = iterable.part(PartsRead.EACH, Object.class);
-        findings.inspect(element);
-        lambda(action.target(), action.captured(), List.of(element));
-        return new Computed(void.class);
-    }
-
-    /** Returns the object that a constructor builds. */
-    Value construct(Class<?> type, MethodType constructor, List<Value> arguments) {
-        Value constant = findings.path == null ? null : ComparisonCalls.construct(type, arguments);
-        if (constant != null) {
-            return constant;
+    /** Returns the object that a constructor builds at an allocation site. */
+    Value construct(Class<?> type, MethodType constructor, List<Value> arguments, Object site) {
+        Value modelled = containers != null
+                ? containers.construct(type, constructor, arguments, site)
+                : findings.path == null ? null : ComparisonCalls.construct(type, arguments);
+        if (modelled != null) {
+            return modelled;
         }
         initializeClass(type);
         if (RecordShape.isPlain(type) && RecordShape.of(type).isCanonical(constructor.toMethodDescriptorString())) {
@@ -215,12 +215,12 @@ final class Calls {
             findings.harmless.passes(arguments);
         }
         return LambdaTarget.of(call, context)
-                .map(target -> closure(target, result, arguments))
+                .map(target -> closure(target, result, call.name + call.bsmArgs[0], arguments))
                 .orElseGet(() -> jdk.dynamic(call, context, result, arguments));
     }
 
     private Value direct(Method target, List<Value> arguments) {
-        Value modelled = findings.modelled(target, arguments);
+        Value modelled = modelled(target, arguments);
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {
@@ -271,6 +271,9 @@ final class Calls {
     }
 
     private static boolean mayLeadToColumns(Value value) {
+        if (value instanceof Container container) {
+            return container.holdsRows();
+        }
         return !(value instanceof Computed || value instanceof Instance || JdkCalls.isImmutable(value.type()));
     }
 }

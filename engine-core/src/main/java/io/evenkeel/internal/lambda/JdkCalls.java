@@ -7,8 +7,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
-import io.evenkeel.internal.lambda.Value.Cursor;
-import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Container;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import java.lang.reflect.Method;
@@ -122,6 +121,9 @@ final class JdkCalls {
     }
 
     static boolean isLocalContainer(Value value) {
+        if (value instanceof Container list) {
+            return list.site() != null && BUILDERS.contains(list.type()) && !list.holdsRows();
+        }
         return value instanceof Instance instance
                 && instance.isLocal()
                 && (instance.type().isArray() || BUILDERS.contains(instance.type()));
@@ -210,22 +212,11 @@ final class JdkCalls {
     /** Interprets a call of a method that the receiver's class may override. */
     Value onUnknownReceiver(Method method, List<Value> arguments) {
         Value receiver = arguments.get(0);
-        Class<?> owner = method.getDeclaringClass();
         String name = method.getName();
         boolean isImmutableCollection = receiver.equals(IMMUTABLE_COLLECTION)
                 || (receiver instanceof Captured && ConstantClasses.isHolder(receiver.type()));
         if (isImmutableCollection && LOOKUPS.contains(name) && areInert(arguments.subList(1, arguments.size()))) {
             return pure(method.getReturnType(), arguments);
-        }
-        // A row that is itself iterable has no part "each", so its consumer reads all of it.
-        if (receiver instanceof Input input && owner == Iterable.class && name.equals("iterator")) {
-            findings.inspect(input.part(PartsRead.EACH, Object.class));
-            unknown(method, List.of());
-            return new Cursor(input);
-        } else if (receiver instanceof Cursor cursor && (name.equals("hasNext") || name.equals("next"))) {
-            return name.equals("next")
-                    ? cursor.iterable().part(PartsRead.EACH, Object.class)
-                    : new Computed(boolean.class);
         }
         return unknown(method, arguments);
     }

@@ -11,7 +11,6 @@ import io.evenkeel.function.SerializableToLongFunction;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,17 +31,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LambdaAnalyzer {
 
-    /** The interfaces through which the engine calls functions, with their method. */
-    private static final Map<Class<?>, String> ENTRY_POINTS = Map.of(
-            SerializableFunction.class, "apply",
-            SerializablePredicate.class, "test",
-            SerializableToLongFunction.class, "applyAsLong",
-            SerializableToDoubleFunction.class, "applyAsDouble",
-            SerializableConsumer.class, "accept",
-            SerializableBiFunction.class, "apply",
-            SerializableBiConsumer.class, "accept",
-            SerializableSupplier.class, "get",
-            Comparator.class, "compare");
+    /** The interfaces through which the engine calls functions. */
+    private static final List<Class<?>> ENTRY_POINTS = List.of(
+            SerializableFunction.class,
+            SerializablePredicate.class,
+            SerializableToLongFunction.class,
+            SerializableToDoubleFunction.class,
+            SerializableConsumer.class,
+            SerializableBiFunction.class,
+            SerializableBiConsumer.class,
+            SerializableSupplier.class,
+            Comparator.class);
+
+    /** One pass finds the elements of the first collection, and each further one those of a copy of the previous. */
+    private static final int MAX_PASSES = 6;
 
     /** A function that holds more values is analysed each time, so that the cache retains no user data to speak of. */
     private static final int MAX_CACHED_VALUES = 128;
@@ -74,14 +76,14 @@ public final class LambdaAnalyzer {
         Class<?> type = implemented.get(0);
         return cached(EFFECTS, function, List.of(), cause -> Effects.UNKNOWN, () -> {
             HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
-            return harmless.finish(interpret(function, type, rowsFor(type), new Findings(null, harmless, null)));
+            return harmless.finish(interpret(function, type, rowsFor(type), () -> new Findings(null, harmless, null)));
         });
     }
 
     /** Returns the tests by which a predicate decides on rows of a shape. */
     public static Decision decision(SerializablePredicate<?> predicate, InputShape rows) {
         Function<Findings, Analysis> onPath =
-                findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), findings);
+                findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), () -> findings);
         return cached(
                 DECISIONS,
                 predicate,
@@ -91,9 +93,7 @@ public final class LambdaAnalyzer {
     }
 
     private static List<Class<?>> interfacesOf(Object function) {
-        return ENTRY_POINTS.keySet().stream()
-                .filter(type -> type.isInstance(function))
-                .toList();
+        return ENTRY_POINTS.stream().filter(type -> type.isInstance(function)).toList();
     }
 
     /** Returns why a function is not proven pure, as a phrase such as "calls Math.random". */
@@ -117,7 +117,7 @@ public final class LambdaAnalyzer {
     }
 
     private static List<Value> rowsFor(Class<?> type) {
-        return Collections.nCopies(entryPoint(type).getParameterCount(), Input.ROW);
+        return Collections.nCopies(MethodResolver.functionalMethod(type).getParameterCount(), Input.ROW);
     }
 
     /** Analyses a call with the given arguments, which hold no objects of the user. */
@@ -129,7 +129,7 @@ public final class LambdaAnalyzer {
                 function,
                 List.of(type, Optional.ofNullable(rows), arguments, classes),
                 LambdaAnalyzer::failed,
-                () -> interpret(function, type, arguments, new Findings(rows, null, null)));
+                () -> interpret(function, type, arguments, () -> new Findings(rows, null, null)));
     }
 
     /** @param context everything besides the function that the result depends on */
@@ -147,11 +147,22 @@ public final class LambdaAnalyzer {
         }
     }
 
-    private static Analysis interpret(Object function, Class<?> type, List<Value> arguments, Findings findings) {
-        List<Value> all = new ArrayList<>(List.of(new Captured(function)));
-        arguments.forEach(argument -> all.add(argument instanceof Input input ? findings.typed(input) : argument));
+    /** Interprets a call, and repeats that until the {@linkplain ContainerCalls elements of its collections} are known. */
+    private static Analysis interpret(Object function, Class<?> type, List<Value> arguments, Supplier<Findings> fresh) {
+        Map<Object, Value> elements = Map.of();
         try {
-            return findings.finish(new Calls(findings).virtual(entryPoint(type), all));
+            for (int pass = 0; pass < MAX_PASSES; pass++) {
+                Findings findings = fresh.get();
+                List<Value> all = new ArrayList<>(List.of(new Captured(function)));
+                arguments.forEach(value -> all.add(value instanceof Input input ? findings.typed(input) : value));
+                Calls calls = new Calls(findings, elements);
+                Value result = calls.virtual(MethodResolver.functionalMethod(type), all);
+                if (calls.elements().equals(elements)) {
+                    return findings.finish(result);
+                }
+                elements = calls.elements();
+            }
+            return Analysis.opaque("moves rows between too many collections");
         } catch (RuntimeException e) {
             // Returned, so that it is cached: exceeding the budget is the most expensive outcome.
             return failed(e);
@@ -160,12 +171,5 @@ public final class LambdaAnalyzer {
 
     private static Analysis failed(Throwable cause) {
         return Analysis.opaque("could not be analysed (" + cause.getMessage() + ")");
-    }
-
-    private static Method entryPoint(Class<?> type) {
-        return MethodResolver.declared(type).values().stream()
-                .filter(method -> method.getName().equals(ENTRY_POINTS.get(type)))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -179,8 +179,8 @@ final class MethodInterpreter extends Interpreter<Value> {
                 arguments.add(0, declared(pop(), type.parameterType(i)));
             }
             Value object = pop();
-            if (object instanceof Unconstructed) {
-                replace(object, calls.construct(object.type(), type, arguments));
+            if (object instanceof Unconstructed created) {
+                replace(object, calls.construct(object.type(), type, arguments, created.allocation()));
             } else {
                 arguments.add(0, object);
                 calls.initialize(ClassFiles.load(call.owner, owner), type, arguments);

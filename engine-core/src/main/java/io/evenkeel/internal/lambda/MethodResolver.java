@@ -38,6 +38,16 @@ final class MethodResolver {
         return method.getName() + Type.getMethodDescriptor(method);
     }
 
+    /** Returns the abstract method that a functional interface declares itself. */
+    static Method functionalMethod(Class<?> type) {
+        return declared(type).entrySet().stream()
+                .filter(entry -> Modifier.isAbstract(entry.getValue().getModifiers())
+                        && !declared(Object.class).containsKey(entry.getKey()))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
     /** Returns the method that a symbolic reference names; it may be abstract. */
     static @Nullable Method resolve(Class<?> owner, String signature) {
         for (Class<?> type = owner; type != null; type = type.getSuperclass()) {

@@ -95,6 +95,11 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
         return new PartsRead(false, Map.of(accessor, read));
     }
 
+    /** The same parts of each element of an iterable. */
+    public static PartsRead ofEach(PartsRead read) {
+        return of(EACH, read);
+    }
+
     /** Returns what is read of the key of a pair. */
     public PartsRead key() {
         return ofPair(KEY);

@@ -112,26 +112,55 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
     }
 
-    /** An iterator over a part of the input. */
-    record Cursor(Input iterable) implements Value {
-
-        @Override
-        public Class<?> type() {
-            return Object.class;
+    /**
+     * A JDK collection, iterator, stream or optional whose elements {@link ContainerCalls} follows.
+     *
+     * @param elements any of its elements
+     * @param site where the function allocates this collection, which then has exactly this class; null for the others
+     */
+    record Container(
+            Class<?> type, Value elements, @Nullable Object site) implements Value {
+        /** Returns whether an element may lead to parts of the input that do not count as read yet. */
+        boolean holdsRows() {
+            return !elements.equals(ContainerCalls.OTHER_ELEMENT);
         }
 
         @Override
         public PartsRead reads(PartsRead ofThis) {
-            return ofThis.equals(PartsRead.NOTHING) ? ofThis : iterable.reads(PartsRead.ALL);
+            return ofThis.equals(PartsRead.NOTHING) ? ofThis : elements.reads(ofThis.each());
+        }
+
+        @Override
+        public int weight() {
+            return 1 + elements.weight();
         }
     }
+
+    /** A comparator or collector of the JDK that uses an element only by passing it to these functions. */
+    record Callbacks(Class<?> type, List<Callback> callbacks) implements Value {
+        public Callbacks {
+            callbacks = List.copyOf(callbacks);
+        }
+
+        @Override
+        public int weight() {
+            return 1
+                    + callbacks.stream()
+                            .mapToInt(each -> each.function().weight())
+                            .sum();
+        }
+    }
+
+    /** A function, comparator or collector, with the interface through which the JDK calls it. */
+    record Callback(Class<?> type, Value function) {}
 
     /**
      * A lambda that the analysed function creates. What its body reads of the captured values already counts as read.
      *
      * @param type the functional interface
+     * @param method the {@linkplain MethodResolver#signature signature} of the method that it implements
      */
-    record Closure(Class<?> type, LambdaTarget target, List<Value> captured) implements Value {
+    record Closure(Class<?> type, String method, LambdaTarget target, List<Value> captured) implements Value {
 
         public Closure {
             captured = List.copyOf(captured);

@@ -105,6 +105,16 @@ final class ValueOperations {
         return struct;
     }
 
+    /** Returns a container that the function did not allocate. */
+    Value view(Class<?> type, Value elements) {
+        return bounded(new Value.Container(type, elements, null));
+    }
+
+    /** Returns a value, or forgets it if it is too large. */
+    Value bounded(Value value) {
+        return value.weight() > MAX_WEIGHT ? compute(value.type(), value) : value;
+    }
+
     /** Applies an operation to each alternative and merges the results. */
     Value each(Choice choice, Function<Value, Value> operation) {
         return choice.alternatives().stream().map(operation).reduce(this::merge).orElseThrow();

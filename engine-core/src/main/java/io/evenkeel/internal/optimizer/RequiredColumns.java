@@ -4,10 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
-import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
-import io.evenkeel.internal.exec.operator.MapMultiOperator;
-import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.TopOperator;
@@ -147,7 +144,7 @@ final class RequiredColumns {
                 }
             } else {
                 PartsRead ofInputs = node instanceof PipeNode pipe
-                        ? readByOperator(pipe.operator(), ofNode)
+                        ? pipe.operator().partsRead(ofNode)
                         : node instanceof ExchangeNode exchange
                                 ? readByExchange(exchange, ofNode)
                                 : node instanceof UnionNode ? ofNode : PartsRead.ALL;
@@ -168,22 +165,6 @@ final class RequiredColumns {
 
     private void add(PlanNode node, PartsRead more) {
         read.merge(node, more, PartsRead::and);
-    }
-
-    private static PartsRead readByOperator(Operator<?, ?> operator, PartsRead ofRows) {
-        if (operator instanceof MapOperator<?, ?> map) {
-            return FunctionReads.of(map.function()).read(ofRows);
-        } else if (operator instanceof FilterOperator<?> filter) {
-            return ofRows.and(readBy(filter.predicate()));
-        } else if (operator instanceof FlatMapOperator<?, ?> map) {
-            return readBy(map.function());
-        } else if (operator instanceof MapMultiOperator<?, ?> map) {
-            return readBy(map.function());
-        }
-        if (operator instanceof TopOperator) {
-            return ofRows.and(PartsRead.of(PartsRead.KEY, PartsRead.ALL));
-        }
-        return passesRows(operator) ? ofRows : PartsRead.ALL;
     }
 
     /** Returns whether an operator passes on rows without reading them. */

@@ -6,10 +6,8 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
-import io.evenkeel.internal.exec.operator.FlatMapOperator;
+import io.evenkeel.internal.exec.operator.FunctionOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
-import io.evenkeel.internal.exec.operator.MapMultiOperator;
-import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -65,11 +63,7 @@ final class ScanColumns {
             List<RowWork.Input> inputs = combiner.flatMap(CombinerInputs::of).orElse(List.of());
             functions.add(new Combined(exchange.value(), inputs));
             return List.of(new Reader(node, functions));
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof MapOperator<?, ?> map) {
-            return List.of(new Reader(node, List.of(map.function())));
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FlatMapOperator<?, ?> map) {
-            return List.of(new Reader(node, List.of(map.function())));
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof MapMultiOperator<?, ?> map) {
+        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FunctionOperator<?, ?> map) {
             return List.of(new Reader(node, List.of(map.function())));
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
             List<Reader> all = new ArrayList<>(readers);

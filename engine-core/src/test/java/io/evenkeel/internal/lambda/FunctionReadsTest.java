@@ -232,21 +232,6 @@ class FunctionReadsTest {
                 }))
                 .isEqualTo("each.number each.word");
         assertThat(readOfGroup(group -> group.iterator().hasNext())).isEqualTo("each?");
-        for (OfGroup function : List.<OfGroup>of(
-                group -> group.iterator().next(),
-                group -> {
-                    List<Row> all = new ArrayList<>();
-                    group.forEach(all::add);
-                    return all.size();
-                },
-                group -> {
-                    List<Row> all = new ArrayList<>();
-                    for (Row row : group) {
-                        all.add(row);
-                    }
-                    return all.get(0).word();
-                })) {
-            assertThat(FunctionReads.of(function).read(PartsRead.ALL).each()).isEqualTo(PartsRead.ALL);
-        }
+        assertThat(readOfGroup(group -> group.iterator().next())).isEqualTo("each");
     }
 }

@@ -24,6 +24,7 @@ final class ProgramGenerator {
     private final Table side;
     private final Functions functions;
     private final Expressions expressions;
+    private final GroupFunctions groups;
 
     private ProgramGenerator(long seed) {
         source = new ClassSource(seed);
@@ -31,6 +32,7 @@ final class ProgramGenerator {
         side = source.oneIn(4) ? Table.SMALL : Table.TINY;
         functions = new Functions(source, effect);
         expressions = new Expressions(source, functions, source.oneIn(10));
+        groups = new GroupFunctions(source, expressions);
     }
 
     static Program generate(long seed) {
@@ -107,7 +109,9 @@ final class ProgramGenerator {
                 List.of(
                         key(),
                         functions.operator(
-                                "Pair<Object, Iterable<Row>>", "Row", "result(r.key(), " + sum("r.value()") + ")"));
+                                "Pair<Object, Iterable<Row>>",
+                                "Row",
+                                "result(r.key(), " + groups.number("r.value()") + ")"));
             case FOLD ->
                 List.of(
                         key(),
@@ -201,7 +205,8 @@ final class ProgramGenerator {
             return functions.operator(
                     "Groups.OfTwo<Row, Row>",
                     "Row",
-                    "result(" + sum("r.first()") + ", " + (source.oneIn(2) ? "1" : sum("r.second()")) + ")");
+                    "result(" + groups.number("r.first()") + ", "
+                            + (source.oneIn(2) ? "1" : groups.number("r.second()")) + ")");
         }
         String body = source.oneIn(3) ? source.pick("r.left()", "r.right()") : expressions.row("r.left()", "r.right()");
         if (kind == Kind.LEFT_JOIN || kind == Kind.FULL_JOIN) {
@@ -279,19 +284,6 @@ final class ProgramGenerator {
                         "Self::larger",
                         "(x, y) -> new Row(x.a() + y.a(), 0, Math.max(x.c(), y.c()), \"s\", \"t\", null)",
                         "(x, y) -> x.a() == y.a() ? larger(x, y) : x.a() < y.a() ? x : y"));
-    }
-
-    private String sum(String rows) {
-        String term = expressions.number("r", 1);
-        return source.declare("static long #(Iterable<Row> rows) { "
-                        + source.pick(
-                                        "return StreamSupport.stream(rows.spliterator(), false).mapToLong(r -> TERM).sum(); }",
-                                        "long[] n = {0}; rows.forEach(r -> n[0] += TERM); return n[0]; }",
-                                        "long[] n = {0}; rows.iterator().forEachRemaining(r -> n[0] += TERM); return n[0]; }",
-                                        "long n = 0; for (Row r : rows) { n += TERM; } return n; }",
-                                        "long n = 0; for (Row r : rows) { n += TERM; } return n; }")
-                                .replace("TERM", term))
-                + "(" + rows + ")";
     }
 
     private String measure() {

@@ -3,6 +3,8 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.project.StepSink;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -24,6 +26,11 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
     @Override
     public boolean isRowByRow() {
         return true;
+    }
+
+    @Override
+    public PartsRead partsRead(PartsRead ofOutput) {
+        return ofOutput.and(FunctionReads.of(predicate).read(PartsRead.ALL));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.project.RowWiseSink;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Any number of rows out for each row in: those of the iterable that the function gives, which may be endless. */
 public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends Iterable<? extends O>> function)
-        implements Operator<I, O> {
+        implements FunctionOperator<I, O> {
 
     @Override
     public String name() {
@@ -24,13 +25,8 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
     }
 
     @Override
-    public boolean seesPartitions() {
-        return false;
-    }
-
-    @Override
-    public boolean isRowByRow() {
-        return true;
+    public PartsRead partsOfResult(PartsRead ofOutput) {
+        return PartsRead.ofEach(ofOutput);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.internal.exec.project.RowWiseSink;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -27,6 +28,11 @@ public record LimitOperator<T>(long count, boolean isFinal) implements Operator<
     @Override
     public boolean isBuiltInPure() {
         return true;
+    }
+
+    @Override
+    public PartsRead partsRead(PartsRead ofOutput) {
+        return ofOutput;
     }
 
     @Override

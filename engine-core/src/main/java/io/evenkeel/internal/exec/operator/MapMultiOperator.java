@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowWiseSink;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * rows are pushed; where they are pulled, or the taker says "enough", what one input row gives is kept.
  */
 public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super Consumer<O>> function)
-        implements Operator<I, O> {
+        implements FunctionOperator<I, O> {
 
     @Override
     public String name() {
@@ -26,13 +27,8 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
     }
 
     @Override
-    public boolean isRowByRow() {
-        return true;
-    }
-
-    @Override
-    public boolean seesPartitions() {
-        return false;
+    public PartsRead partsOfResult(PartsRead ofOutput) {
+        return PartsRead.ALL;
     }
 
     @Override

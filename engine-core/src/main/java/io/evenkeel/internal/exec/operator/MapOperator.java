@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.project.StepSink;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -10,16 +11,11 @@ import java.io.IOException;
 
 /** One row out for each row in. */
 public record MapOperator<I, O>(String name, SerializableFunction<? super I, ? extends O> function)
-        implements Operator<I, O> {
+        implements FunctionOperator<I, O> {
 
     @Override
-    public boolean seesPartitions() {
-        return false;
-    }
-
-    @Override
-    public boolean isRowByRow() {
-        return true;
+    public PartsRead partsOfResult(PartsRead ofOutput) {
+        return ofOutput;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 
@@ -19,6 +20,11 @@ public record NameOperator<T>(String name) implements Operator<T, T> {
     @Override
     public boolean seesPartitions() {
         return false;
+    }
+
+    @Override
+    public PartsRead partsRead(PartsRead ofOutput) {
+        return ofOutput;
     }
 
     @Override

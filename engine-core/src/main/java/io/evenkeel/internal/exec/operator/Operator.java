@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
@@ -59,6 +60,11 @@ public interface Operator<I, O> extends Serializable {
     /** Returns whether the operator has its own code for column batches; {@code explain()} reports those that do not. */
     default boolean acceptsBatches() {
         return false;
+    }
+
+    /** Returns the parts of its input rows that are needed if the given parts of its output rows are. */
+    default PartsRead partsRead(PartsRead ofOutput) {
+        return PartsRead.ALL;
     }
 
     /** Puts the operator on top of its input; closing the result closes the input. */

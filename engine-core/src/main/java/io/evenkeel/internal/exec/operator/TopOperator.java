@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
@@ -33,6 +34,11 @@ public record TopOperator(int count, Comparator<Object> order)
     @Override
     public boolean acceptsBatches() {
         return true;
+    }
+
+    @Override
+    public PartsRead partsRead(PartsRead ofOutput) {
+        return ofOutput.and(PartsRead.of(PartsRead.KEY, PartsRead.ALL));
     }
 
     @Override

@@ -1,0 +1,28 @@
+package io.evenkeel.internal.exec.operator;
+
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
+
+/** An operator whose output is what one user function makes of each row, and which reads rows in no other way. */
+public interface FunctionOperator<I, O> extends Operator<I, O> {
+    /** Returns the function, whose first argument is the row. */
+    Object function();
+
+    @Override
+    default boolean seesPartitions() {
+        return false;
+    }
+
+    @Override
+    default boolean isRowByRow() {
+        return true;
+    }
+
+    @Override
+    default PartsRead partsRead(PartsRead ofOutput) {
+        return FunctionReads.of(function()).read(partsOfResult(ofOutput));
+    }
+
+    /** Returns the parts of the function's result that are needed if the given parts of the output rows are. */
+    PartsRead partsOfResult(PartsRead ofOutput);
+}
