@@ -78,6 +78,7 @@ final class ContainerMethods {
                     "max(Comparator)",
                     "List.copyOf(Collection)",
                     "Collections.unmodifiableList(List)",
+                    "Spliterators.spliteratorUnknownSize(Iterator,int)",
                     "StreamSupport.stream(Spliterator,boolean)" -> Effect.VIEW;
             case "next()",
                     "get()",

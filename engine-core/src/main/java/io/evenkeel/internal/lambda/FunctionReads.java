@@ -6,6 +6,7 @@ import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Instance;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 
 /** Finds the parts of their input that functions read when the class of the rows is unknown. Stateless. */
@@ -21,6 +22,14 @@ public final class FunctionReads {
     /** Returns what a comparator reads of either row. */
     public static PartsRead ofOrder(Object order) {
         return LambdaAnalyzer.analyze(order, Comparator.class, List.of(Input.ROW, Input.ROW), null)
+                .read(PartsRead.ALL);
+    }
+
+    /** Returns what the function of {@code mapPartitions} reads of each row, which it gets from an iterator. */
+    public static PartsRead ofPartition(Object function) {
+        List<Value> arguments =
+                List.of(new Computed(Integer.class), new Value.Container(Iterator.class, Input.ROW, null));
+        return LambdaAnalyzer.analyze(function, SerializableBiFunction.class, arguments, null)
                 .read(PartsRead.ALL);
     }
 

@@ -5,9 +5,13 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FunctionOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
+import io.evenkeel.internal.exec.operator.PartitionOperator;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -63,6 +67,12 @@ final class ScanColumns {
             List<RowWork.Input> inputs = combiner.flatMap(CombinerInputs::of).orElse(List.of());
             functions.add(new Combined(exchange.value(), inputs));
             return List.of(new Reader(node, functions));
+        } else if (node instanceof PipeNode pipe
+                && pipe.operator().isRowByRow()
+                && readers.stream().anyMatch(ScanColumns::samples)) {
+            return readers; // a sample asks the scan for the position of each row, whatever lies between them
+        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof PartitionOperator<?, ?> map) {
+            return List.of(new Reader(node, List.of(new SomeParts(FunctionReads.ofPartition(map.function())))));
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FunctionOperator<?, ?> map) {
             return List.of(new Reader(node, List.of(map.function())));
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
@@ -73,6 +83,10 @@ final class ScanColumns {
             return readers;
         }
         return List.of(new Reader(node, List.of()));
+    }
+
+    private static boolean samples(Reader reader) {
+        return reader.node() instanceof PipeNode pipe && pipe.operator() instanceof DrawingOperator;
     }
 
     /** The value function of an exchange, with the inputs that its combiner derives from the value. */

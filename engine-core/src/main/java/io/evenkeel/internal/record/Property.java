@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** A component of a record, a property or field of another row class, or a column of a schema. Immutable. */
 public final class Property {
 
+    /** Spares each call of a getter a new array. */
+    private static final Object[] NO_ARGUMENTS = {};
+
     private final Class<?> owner;
     private final String name;
 
@@ -188,7 +191,7 @@ public final class Property {
         try {
             Method getter = members.getter();
             return getter != null
-                    ? getter.invoke(row)
+                    ? getter.invoke(row, NO_ARGUMENTS)
                     : Objects.requireNonNull(members.field()).get(row);
         } catch (ReflectiveOperationException e) {
             throw new EngineException(

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.record;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 
 /**
@@ -29,6 +30,17 @@ public interface Records<T> extends AutoCloseable {
      * @return false if the sink said "enough", true if the rows came to their end
      */
     boolean forEachRemaining(Sink<? super T> sink) throws Exception;
+
+    /**
+     * Announces, before the first row is pulled, a sink that reads all that the caller will read of the rows. That sink gets no
+     * rows. A scan may then prune columns as if the rows were pushed to it.
+     *
+     * @return whether columns are pruned
+     */
+    @CanIgnoreReturnValue
+    default boolean declareReader(Sink<? super T> reader) {
+        return false;
+    }
 
     /**
      * Passes over rows, which need not be made for that.

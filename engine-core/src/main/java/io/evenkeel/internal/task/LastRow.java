@@ -115,7 +115,7 @@ final class LastRow {
         private final RowPacer pacer = new RowPacer();
 
         private final Records<Object> rows;
-        private final boolean arePartial;
+        private boolean arePartial;
         private final Counter counter;
 
         private Watched(Records<Object> rows, boolean arePartial, Counter counter) {
@@ -130,6 +130,15 @@ final class LastRow {
 
         RowPacer pacer() {
             return pacer;
+        }
+
+        @Override
+        public boolean declareReader(Sink<? super Object> reader) {
+            boolean prunes = rules.vectorizes()
+                    && reader instanceof ColumnSink columns
+                    && rows.declareReader(new WatchedColumns(columns, arePartial, counter, pacer));
+            arePartial |= prunes;
+            return prunes;
         }
 
         @Override

@@ -108,6 +108,11 @@ final class SplittableChain implements Records<Object> {
     }
 
     @Override
+    public boolean declareReader(Sink<? super Object> reader) {
+        return rows.declareReader(reader);
+    }
+
+    @Override
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
         while (!inserted.isEmpty()) {
             if (inserted.element().tryAdvance(sink)) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.parquet;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;
+import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -18,6 +19,7 @@ final class ConstructedRows implements RowCursor {
     private final RowClass rowClass;
     private final ScanBatch batch;
     private final GroupColumns columns;
+    private final TaskContext context;
 
     /** Returns the values of the properties at a position of the batch. */
     private IntFunction<@Nullable Object> values = position -> null;
@@ -25,10 +27,11 @@ final class ConstructedRows implements RowCursor {
     private int next;
 
     /** @param batch is from {@link ScanBatch#ofValues}, and empty */
-    ConstructedRows(RowGroups part, RowShape<?> shape, ScanBatch batch) {
+    ConstructedRows(RowGroups part, RowShape<?> shape, ScanBatch batch, TaskContext context) {
         this.part = part;
         this.rowClass = ((RowShape.OfRecords<?>) shape.unfiltered()).rows();
         this.batch = batch;
+        this.context = context;
         this.columns = GroupColumns.open(part, shape, batch);
     }
 
@@ -50,7 +53,11 @@ final class ConstructedRows implements RowCursor {
         batch.clear();
         next = 0;
         while (batch.size() == 0) {
-            if (!columns.advance()) {
+            context.checkCancelled();
+            boolean hasMore = columns.advance();
+            // The caller counts the rows that it gets; these are the ones that a condition rejected.
+            context.counters().addRead(columns.takeRowsRead() - batch.size(), 0);
+            if (!hasMore) {
                 return false;
             }
         }

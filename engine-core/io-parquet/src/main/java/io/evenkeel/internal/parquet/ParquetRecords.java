@@ -6,7 +6,7 @@ import io.evenkeel.internal.exec.operator.Divisible;
 import io.evenkeel.internal.exec.operator.InputSlice;
 import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
-import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.format.scan.ScanRecords;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.operator.TaskContext;
@@ -19,7 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one partition. Confined to the task's thread; closes what it opened. */
-final class ParquetRecords<R> implements Records<R>, Divisible {
+final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
 
     private static final int CHECK_EVERY = 1 << 12;
 
@@ -80,14 +80,8 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     }
 
     @Override
-    public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        boolean[] given = {false};
-        forEachRemaining(row -> {
-            given[0] = true;
-            sink.accept(row);
-            return false;
-        });
-        return given[0];
+    public @Nullable BatchedRows batches() {
+        return batches;
     }
 
     @Override
@@ -235,7 +229,7 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     private RowCursor open(RowGroups part) {
         return values == null || !isVectorized(part.shapeOr(shape))
                 ? RowGroupRows.open(part, part.shapeOr(shape))
-                : new ConstructedRows(part, shape, values);
+                : new ConstructedRows(part, shape, values, context);
     }
 
     private static @Nullable Object advanced(RowCursor rows) {

@@ -256,10 +256,10 @@ class FlatFilesTest {
         RowGroups part = new RowGroups(InputListing.list(file.toString()).get(0), 1, 3, 2_000, null, deleted);
         RowShape.OfRecords<Checked> shape = new RowShape.OfRecords<>(Checked.class);
 
+        RecordedTask task = new RecordedTask(0, 0);
+
         try (RowCursor rows = new ConstructedRows(
-                part,
-                shape,
-                ScanBatch.ofValues(shape.rows(), new RecordedTask(0, 0)).orElseThrow())) {
+                part, shape, ScanBatch.ofValues(shape.rows(), task).orElseThrow(), task)) {
             for (int id = 1_001; id < 2_345; id = deleted.nextClearBit(id + 1)) {
                 assertThat(rows.next()).isEqualTo(new Checked(id));
                 assertThat(rows.place()).isEqualTo(id - 999);

@@ -57,6 +57,11 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
         }
 
         @Override
+        public boolean declareReader(Sink<? super T> reader) {
+            return input.declareReader(StepSink.typed(new StepSink.Filtering(predicate, RowWiseSink.of(reader))));
+        }
+
+        @Override
         public boolean tryAdvance(Sink<? super T> sink) throws Exception {
             passed = false;
             Sink<T> tested = row -> {

@@ -71,6 +71,11 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         }
 
         @Override
+        public boolean declareReader(Sink<? super O> reader) {
+            return input.declareReader(RowWiseSink.calling(reader, function));
+        }
+
+        @Override
         public boolean tryAdvance(Sink<? super O> sink) throws Exception {
             while (!pending.hasNext()) {
                 pending = Collections.emptyIterator();

@@ -73,6 +73,11 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         }
 
         @Override
+        public boolean declareReader(Sink<? super O> reader) {
+            return columns == null && input.declareReader(RowWiseSink.calling(reader, function));
+        }
+
+        @Override
         public boolean tryAdvance(Sink<? super O> sink) throws Exception {
             Consumer<O> keep = this::keep;
             while (pending.isEmpty()) {

@@ -27,6 +27,11 @@ public record MapOperator<I, O>(String name, SerializableFunction<? super I, ? e
             implements Records<O> {
 
         @Override
+        public boolean declareReader(Sink<? super O> reader) {
+            return input.declareReader(StepSink.typed(new StepSink.Mapping(function, RowWiseSink.of(reader))));
+        }
+
+        @Override
         public boolean tryAdvance(Sink<? super O> sink) throws Exception {
             return input.tryAdvance(row -> sink.accept(function.apply(row)));
         }

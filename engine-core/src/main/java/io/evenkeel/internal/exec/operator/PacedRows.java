@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record PacedRows(Records<Object> rows, RowPacer pacer) implements Records<Object> {
 
     @Override
+    public boolean declareReader(Sink<? super Object> reader) {
+        return rows.declareReader(reader);
+    }
+
+    @Override
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
         return rows.tryAdvance(sink);
     }

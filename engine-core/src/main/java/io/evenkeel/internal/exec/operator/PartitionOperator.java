@@ -1,6 +1,8 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.internal.exec.project.RowWiseSink;
+import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.Records;
@@ -18,6 +20,7 @@ public record PartitionOperator<I, O>(
 
     @Override
     public Records<O> open(Records<I> input, TaskContext context) throws Exception {
+        input.declareReader(RowWiseSink.reading(FunctionReads.ofPartition(function)));
         return new IteratorRecords<O>(
                 function.apply(context.partition().value(), new PulledRows<>(input)), input::close);
     }

@@ -54,6 +54,11 @@ public final class RowWiseSink implements ColumnSink {
                 null);
     }
 
+    /** Returns a sink that only declares the parts that are read, for {@code Records.declareReader}. */
+    public static ColumnSink reading(PartsRead parts) {
+        return new RowWiseSink(row -> false, reads -> reads.both(null, parts), () -> parts, null);
+    }
+
     /** Adapts a sink that ignores the rows that a filter rejects, so that a scan need not decode all their columns. */
     public static ColumnSink ignoring(Sink<?> sink, DynamicFilter filter) {
         return new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL, filter);

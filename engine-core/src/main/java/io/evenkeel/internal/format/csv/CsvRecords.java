@@ -10,6 +10,7 @@ import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
+import io.evenkeel.internal.format.scan.ScanRecords;
 import io.evenkeel.internal.format.text.TextPiece;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one split. Confined to the task's thread; closes what it opened. */
-final class CsvRecords<R> implements Records<R>, Divisible {
+final class CsvRecords<R> implements ScanRecords<R>, Divisible {
 
     private static final int REPORT_EVERY = 1 << 10;
 
@@ -96,14 +97,8 @@ final class CsvRecords<R> implements Records<R>, Divisible {
     }
 
     @Override
-    public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        boolean[] given = {false};
-        forEachRemaining(row -> {
-            given[0] = true;
-            sink.accept(row);
-            return false;
-        });
-        return given[0];
+    public @Nullable BatchedRows batches() {
+        return batches;
     }
 
     @Override

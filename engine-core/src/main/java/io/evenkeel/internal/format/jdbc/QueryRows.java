@@ -4,7 +4,7 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
 import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
-import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.format.scan.ScanRecords;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a query that is running. Confined to the task's thread; closes the connection. */
-final class QueryRows<R> implements Records<R> {
+final class QueryRows<R> implements ScanRecords<R> {
 
     private static final int CHECK_EVERY = 1 << 10;
 
@@ -150,11 +150,8 @@ final class QueryRows<R> implements Records<R> {
     }
 
     @Override
-    public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        return !forEachRemaining(row -> {
-            sink.accept(row);
-            return false;
-        });
+    public @Nullable BatchedRows batches() {
+        return batches;
     }
 
     @Override

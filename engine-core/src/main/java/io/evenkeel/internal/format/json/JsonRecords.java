@@ -5,8 +5,8 @@ import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
+import io.evenkeel.internal.format.scan.ScanRecords;
 import io.evenkeel.internal.format.text.LinesOfSplit;
-import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The objects on the lines of one split. Confined to the task's thread; closes what it opened. */
-final class JsonRecords<R> implements Records<R> {
+final class JsonRecords<R> implements ScanRecords<R> {
 
     private final LinesOfSplit lines;
     private final JsonObjects<R> objects;
@@ -43,14 +43,8 @@ final class JsonRecords<R> implements Records<R> {
     }
 
     @Override
-    public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        boolean[] given = {false};
-        forEachRemaining(row -> {
-            given[0] = true;
-            sink.accept(row);
-            return false;
-        });
-        return given[0];
+    public @Nullable BatchedRows batches() {
+        return batches;
     }
 
     @Override

@@ -28,6 +28,9 @@ public final class BatchedRows {
     /** The sink for which columns are pruned. */
     private @Nullable ColumnSink readFor;
 
+    /** Whether columns are pruned for a reader that pulls its rows. */
+    private boolean isDeclared;
+
     /** The number of rows in earlier batches. */
     private long before;
 
@@ -54,7 +57,7 @@ public final class BatchedRows {
         if (!give(sink)) {
             return false;
         }
-        return !(sink instanceof ColumnSink) || push(sink, reader, MAX_REFUSALS);
+        return !(sink instanceof ColumnSink || isDeclared) || push(sink, reader, MAX_REFUSALS);
     }
 
     /** Passes all rows to any sink, for a reader that cannot continue row by row. */
@@ -63,10 +66,17 @@ public final class BatchedRows {
     }
 
     /** Prunes columns from the first row on, for a reader to which opening a column is expensive. */
-    public void beginFor(Sink<? super Object> sink) {
+    public void beginFor(Sink<?> sink) {
         if (given() == 0 && batch == null && sink instanceof ColumnSink columns) {
             open.readFor(columns);
         }
+    }
+
+    /** Prunes columns for {@link ScanRecords#declareReader}. If any are, all sinks read from batches. */
+    boolean declareReader(Sink<?> reader) {
+        beginFor(reader);
+        isDeclared = open.isPruned();
+        return isDeclared;
     }
 
     /** Removes the rows that were read and not delivered, so that the reader can detach those after them. */
@@ -88,7 +98,7 @@ public final class BatchedRows {
 
     /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that refuses batches. */
     public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
-        return sink instanceof ColumnSink ? pushAll(sink, reader) : give(sink);
+        return sink instanceof ColumnSink || isDeclared ? pushAll(sink, reader) : give(sink);
     }
 
     private boolean push(Sink<? super Object> sink, Reader reader, int mostRefusals) throws Exception {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -117,12 +118,21 @@ class PruneColumnsTest {
                             .reduce(Math::max))
                     .contains(ROWS - 1);
             assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
+
+            Dataset<Long> ofLists = rows.groupByKey().map(row -> {
+                List<Row> group = new ArrayList<>();
+                row.value().forEach(group::add);
+                group.sort(Comparator.comparing(Row::id));
+                return group.get(0).number();
+            });
+            assertThat(ofLists.reduce(Math::max)).contains(ROWS - 1L);
+            assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json"})
-    void aScanBeforeFlatMapOrMapMultiReadsOnlyTheirColumns(String format) throws IOException {
+    void aScanBeforeARowWiseFunctionReadsOnlyItsColumns(String format) throws IOException {
         int rows = 20_000;
         String line = format.equals("csv") ? "%d,t,%s" : "{\"id\":%d,\"text\":\"t\",\"number\":%s}";
         List<String> lines = new ArrayList<>(format.equals("csv") ? List.of("id,text,number") : List.of());
@@ -136,11 +146,15 @@ class PruneColumnsTest {
                     row -> LongStream.of(1, 2).mapToObj(n -> n * row.id()).toList());
             Dataset<Long> multi = scan.mapMulti((row, out) -> out.accept(3L * row.id()));
 
-            for (Dataset<Long> numbers : List.of(flat, multi)) {
+            Dataset<Long> pulled = scan.map(row -> 3L * row.id()).mapPartitions(partition -> partition);
+
+            for (Dataset<Long> numbers : List.of(flat, multi, pulled)) {
                 assertThat(numbers.explain()).contains("reads id\n");
                 assertThat(numbers.reduce(Long::sum)).contains(3L * rows * (rows - 1) / 2);
             }
             assertThat(scan.flatMap(row -> List.of(row)).collect()).allMatch(row -> row.number() == 7);
+            assertThatThrownBy(scan.map(row -> 1 / (row.id() - 9_000)).mapPartitions(partition -> partition)::collect)
+                    .hasMessageContaining("Row[id=9000, text=null, number=0] (pruned columns are empty here)");
         }
     }
 

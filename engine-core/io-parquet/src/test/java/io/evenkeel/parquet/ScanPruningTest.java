@@ -1,0 +1,132 @@
+package io.evenkeel.parquet;
+
+import static io.evenkeel.file.Condition.column;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.stats.LongAccumulator;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How much a Parquet scan reads for operators and actions that take one row at a time. */
+class ScanPruningTest {
+    private static final int ROWS = 70_000;
+    private static final long SUM = ROWS / 10 * 45L;
+
+    /** The random column takes 8 bytes per row, and the other almost none. */
+    record Wide(int digit, long noise) {}
+
+    record Checked(int digit) {
+        Checked {
+            if (digit < 0) {
+                throw new IllegalArgumentException();
+            }
+        }
+    }
+
+    private record Read(long rows, long bytes) {}
+
+    @TempDir
+    private static Path directory;
+
+    private static String path() {
+        return directory.resolve("wide").toString();
+    }
+
+    @BeforeAll
+    static void write() {
+        try (EngineSession session = EngineSession.builder().build()) {
+            Dataset<Wide> rows =
+                    session.range(0, ROWS).map(n -> new Wide((int) (n % 10), new SplittableRandom(n).nextLong()));
+            ParquetFiles.write(rows.coalesce(1), path()).saveRecords(Wide.class);
+        }
+    }
+
+    private static Read read(Consumer<EngineSession> job) {
+        AtomicLong rows = new AtomicLong();
+        AtomicLong bytes = new AtomicLong();
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskEnded task) {
+                    rows.addAndGet(task.metrics().recordsRead());
+                    bytes.addAndGet(task.metrics().bytesRead());
+                }
+            });
+            job.accept(session);
+        }
+        return new Read(rows.get(), bytes.get());
+    }
+
+    private static Dataset<Wide> scan(EngineSession session) {
+        return ParquetFiles.read(session, path()).records(Wide.class);
+    }
+
+    private static void assertPruned(Consumer<Dataset<Wide>> job) {
+        assertThat(read(session -> job.accept(scan(session))).bytes()).isBetween(1L, 4L * ROWS);
+    }
+
+    @Test
+    void mapPartitionsReadsWhatItsFunctionOrAnEarlierMapReads() {
+        assertPruned(rows -> {
+            Dataset<Long> sums = rows.filter(row -> row.digit() > 0).mapPartitions(partition -> {
+                long[] sum = {0};
+                partition.forEachRemaining(row -> sum[0] += row.digit());
+                return List.of(sum[0]).iterator();
+            });
+            assertThat(sums.explain()).contains("reads digit\n");
+            assertThat(sums.reduce(Long::sum)).contains(SUM);
+        });
+        assertPruned(rows -> assertThat(rows.flatMap(row -> List.of((long) row.digit()))
+                        .mapPartitions(partition -> partition)
+                        .reduce(Long::sum))
+                .contains(SUM));
+    }
+
+    @Test
+    void actionsReadWhatTheirFunctionsRead() {
+        assertPruned(rows -> assertThat(rows.keyBy(Wide::digit).countByKey()).hasSize(10));
+        Read read = read(session -> {
+            LongAccumulator sum = session.longAccumulator("sum");
+            scan(session).foreach(row -> sum.add(row.digit()));
+            assertThat(sum.value()).isEqualTo(SUM);
+        });
+        assertThat(read.bytes()).isBetween(1L, 4L * ROWS);
+    }
+
+    @Test
+    void rowsThatAnIteratorPassesOnAreWhole() {
+        Read read = read(session -> assertThat(
+                        scan(session).mapPartitions(partition -> partition).collect())
+                .hasSize(ROWS)
+                .noneMatch(row -> row.noise() == 0));
+        assertThat(read.bytes()).isGreaterThan(8L * ROWS);
+    }
+
+    @Test
+    void explainSaysThatASampleReadsAllColumns() {
+        Read read = read(session -> {
+            Dataset<Integer> sample = scan(session).map(Wide::digit).sample(false, 0.5, 1);
+            assertThat(sample.explain()).contains("reads all columns");
+            assertThat(sample.collect()).hasSizeBetween(ROWS / 3, 2 * ROWS / 3);
+        });
+        assertThat(read.bytes()).isGreaterThan(8L * ROWS);
+    }
+
+    @Test
+    void rowsThatAPredicateRejectsCountAsReadAlsoForAConstructorWithCode() {
+        Read read = read(session -> assertThat(ParquetFiles.read(session, path())
+                        .where(column("digit").atLeast(9))
+                        .records(Checked.class)
+                        .collect())
+                .hasSize(ROWS / 10));
+        assertThat(read.rows()).isEqualTo(ROWS);
+    }
+}
