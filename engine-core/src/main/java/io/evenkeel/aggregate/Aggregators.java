@@ -139,7 +139,7 @@ public final class Aggregators {
     }
 
     private static <V> Aggregator<V, V> reducing(SerializableBiFunction<V, V, V> function) {
-        return Aggregator.of(value -> value, function, function, value -> value);
+        return Aggregator.of(SameValue.function(), function, function, value -> value);
     }
 
     /** Selects the {@code count} largest values, in descending order. Ties are broken arbitrarily. */

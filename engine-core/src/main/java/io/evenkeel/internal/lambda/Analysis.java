@@ -7,20 +7,26 @@ import org.jspecify.annotations.Nullable;
  * What is proven about one function. Immutable.
  *
  * @param consumed the parts of the input that the function inspects, computes with, or passes to unknown code
+ * @param rowType the class to which it casts its input; {@code Object} if it does not
  * @param result what it returns; parts of the input in it are read only as far as the caller reads them
  * @param impurity why the function is not proven deterministic and free of side effects; null if it is
  * @param mayThrow whether a call may end in an exception
  * @param branches whether the code that was followed has more than one path
  */
 public record Analysis(
-        PartsRead consumed, Value result, @Nullable String impurity, boolean mayThrow, boolean branches) {
+        PartsRead consumed,
+        Class<?> rowType,
+        Value result,
+        @Nullable String impurity,
+        boolean mayThrow,
+        boolean branches) {
 
     /** Larger read sets become "everything", since they can double with each operator of a plan. */
     private static final int MAX_READ_SIZE = 1_000;
 
     /** Returns the analysis of a function about which nothing is proven. */
     static Analysis opaque(String reason) {
-        return new Analysis(PartsRead.ALL, Computed.UNKNOWN, reason, true, true);
+        return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, true, true);
     }
 
     /** Returns whether calls may be memoised, reordered or repeated. */

@@ -23,6 +23,7 @@ final class Findings {
     private final Set<Value> consumed = new HashSet<>();
     private final Set<Value> inspected = new HashSet<>();
     private PartsRead read = PartsRead.NOTHING;
+    private Class<?> rowType = Object.class;
     private @Nullable String impurity;
     private boolean mayThrow;
     private boolean branches;
@@ -73,7 +74,7 @@ final class Findings {
             impure(UNSTABLE_HASH);
         }
         selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
-        return new Analysis(read, result, impurity, mayThrow, branches);
+        return new Analysis(read, rowType, result, impurity, mayThrow, branches);
     }
 
     /** Records that the whole content of a value matters. */
@@ -98,6 +99,13 @@ final class Findings {
     void dereference(Value value) {
         inspect(value);
         mayThrow |= isNullable(value);
+    }
+
+    /** Records that a part of the input is cast to a class. */
+    void casts(Input input, Class<?> type) {
+        if (input.path().isEmpty()) {
+            rowType = type;
+        }
     }
 
     void mayThrow() {

@@ -228,7 +228,12 @@ final class JdkCalls {
         }
         boolean isListed = arguments.get(0).type() == owner
                 && (isImmutable(owner) || BUILDERS.contains(owner) || Throwable.class.isAssignableFrom(owner));
-        if (isListed && areInert(arguments.subList(1, arguments.size()))) {
+        // The exceptions of java.lang only store a cause that follows a message.
+        boolean wrapsCause = Throwable.class.isAssignableFrom(owner)
+                && owner.getPackageName().equals("java.lang")
+                && arguments.size() == 3
+                && arguments.get(1).type() == String.class;
+        if (isListed && (wrapsCause || areInert(arguments.subList(1, arguments.size())))) {
             pure(void.class, arguments);
         } else {
             findings.unknown("creates a " + owner.getSimpleName(), arguments, void.class);

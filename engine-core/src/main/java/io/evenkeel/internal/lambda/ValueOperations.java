@@ -44,6 +44,7 @@ final class ValueOperations {
         findings.inspect(value);
         findings.mayThrow();
         if (value instanceof Input input && !input.isBoxed()) {
+            findings.casts(input, type);
             return new Input(input.path(), type, false);
         }
         return compute(type, value);

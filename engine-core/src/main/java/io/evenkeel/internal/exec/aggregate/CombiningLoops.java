@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
@@ -89,8 +90,8 @@ abstract class CombiningLoops {
                 (Combiner<?, ?>) COMBINER instanceof TopCombiner<?> top ? (TopCombiner<Object>) top : null;
         private static final @Nullable Class<?> TYPE =
                 ((Optional<Class<?>>) TemplateClass.constant(MethodHandles.lookup(), 2, Optional.class)).orElse(null);
-        private static final @Nullable WordCode CODE = TYPE == null ? null : WordCode.of(TYPE);
-        private static final int WIDTH = TYPE == null ? 0 : WordCode.width(TYPE);
+        private static final @Nullable WordCode CODE = TYPE == null ? null : WordCode.of(TYPE, PartsRead.ALL);
+        private static final int WIDTH = TYPE == null ? 0 : WordCode.width(TYPE, PartsRead.ALL);
 
         private static Object value(Vector[] columns, int place) throws Exception {
             Object value = VALUE.apply(MAKE.make(columns, place));

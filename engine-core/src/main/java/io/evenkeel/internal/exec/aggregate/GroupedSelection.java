@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.ValueCopier;
@@ -10,14 +9,15 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowProjection;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +32,6 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     /** The estimated size of a rank that is an object, without the characters of a string. */
     private static final int RANK_BYTES = 48;
 
-    private static final Comparator<Object> ORDER = SerializableComparator.comparing(GroupedSelection::comparable);
-
-    /** Stands for a rank that cannot be computed. That matters only if its key has a second value. */
-    private record Failed(Exception cause) {}
-
     private final Selection selection;
     private final SerializableFunction<Object, Object> rank;
 
@@ -48,7 +43,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     private boolean hadEmpty;
 
-    private final ObjectSlots ranks = new ObjectSlots();
+    private final ObjectSlots ranks;
     private final GroupRows stored;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
 
@@ -76,17 +71,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     GroupedSelection(Selection selection, CodecRegistry codecs) {
         this.selection = selection;
         this.rank = selection.rank();
+        this.ranks = new ObjectSlots(rank instanceof SomeParts some ? some.read() : PartsRead.ALL);
         this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
         this.stored = new GroupRows(codecs);
         this.pending = BatchBuilder.ofValues(codecs);
-    }
-
-    @SuppressWarnings("unchecked") // all ranks are values of one field
-    private static Comparable<Object> comparable(Object rank) throws Exception {
-        if (rank instanceof Failed failed) {
-            throw failed.cause();
-        }
-        return (Comparable<Object>) rank;
     }
 
     /** Returns whether a value replaces that of its group, which then has its rank. */
@@ -95,20 +83,13 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         try {
             candidate = rank.apply(value);
         } catch (Exception e) {
-            candidate = new Failed(e);
+            candidate = new Selection.FailedRank(e);
         }
-        if (group >= 0 && !replaces(candidate, ranks.get(group))) {
+        if (group >= 0 && !selection.replaces(candidate, ranks.get(group))) {
             return false;
         }
         ranks.set(id(group), candidate);
         return true;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // the question is which argument it returns
-    private boolean replaces(Object candidate, Object best) throws Exception {
-        return selection instanceof Selection.Proven
-                ? selection.apply(best, candidate) != best
-                : ORDER.compare(best, candidate) < 0;
     }
 
     /** Does the same for an {@link Selection.Extreme}. The whole value is created only if its rank is better. */

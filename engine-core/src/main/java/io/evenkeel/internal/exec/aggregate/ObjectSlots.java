@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ final class ObjectSlots {
     /** The size of a boxed number, a date or a timestamp. */
     private static final int SMALL_OBJECT_BYTES = 32;
 
+    private final PartsRead parts;
     private @Nullable Object[] objects = {};
 
     /** The class of the last boxed object, and whether one of them had a size that does not follow from its class. */
@@ -38,6 +40,15 @@ final class ObjectSlots {
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
+
+    ObjectSlots() {
+        this(PartsRead.ALL);
+    }
+
+    /** @param parts what is read of the objects; the other components of a record may be lost */
+    ObjectSlots(PartsRead parts) {
+        this.parts = parts;
+    }
 
     /** Returns the object in a slot, or an equal one. */
     @Nullable
@@ -128,10 +139,10 @@ final class ObjectSlots {
         @Nullable Object[] all = objects;
         Object first = Arrays.stream(all).filter(Objects::nonNull).findFirst().orElse(null);
         Class<?> only = first == null ? Object.class : first.getClass();
-        if (!WordCode.takes(only)) {
+        if (!WordCode.takes(only, parts)) {
             return;
         }
-        WordCode candidate = WordCode.of(only);
+        WordCode candidate = WordCode.of(only, parts);
         for (Object value : all) {
             if (value != null && (value.getClass() != only || !candidate.fits(value))) {
                 return;
@@ -139,7 +150,7 @@ final class ObjectSlots {
         }
         type = only;
         code = candidate;
-        width = WordCode.width(only);
+        width = WordCode.width(only, parts);
         words = new long[Math.multiplyExact(length, width)];
         objects = new Object[0];
         for (int at = 0; at < length; at++) {

@@ -24,6 +24,20 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
      */
     SerializableFunction<Object, Object> rank();
 
+    /** Stands for a rank that cannot be computed. That matters only if its key has a second value. */
+    record FailedRank(Exception cause) {}
+
+    /** Returns whether a value with the rank {@code candidate} replaces an earlier one with the rank {@code best}. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // all ranks are values of one field, and may be null
+    default boolean replaces(Object candidate, Object best) throws Exception {
+        if (best instanceof FailedRank failed) {
+            throw failed.cause();
+        } else if (candidate instanceof FailedRank failed) {
+            throw failed.cause();
+        }
+        return candidate != null && (best == null || ((Comparable<Object>) best).compareTo(candidate) < 0);
+    }
+
     /** Returns the selection that a combiner makes, if it is known to be one. */
     @SuppressWarnings("ReferenceEquality") // one function object both adds and merges
     static Optional<Selection> of(ObjectCombiner<?, ?> combiner) {
@@ -42,7 +56,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
     record Proven(SerializableFunction<Object, Object> rank, SerializableBiFunction<Object, Object, Object> function)
             implements Selection {
 
-        /** Records without strings are left out: they are stored in words anyway, or are small. */
+        /** Records of primitives are left out: they are stored in words anyway. */
         @SuppressWarnings("unchecked") // values are what the user's types say
         private static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
             Analysis analysis = LambdaAnalyzer.analyze(function, null);
@@ -50,8 +64,8 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
                     || analysis.consumed().isAll()
                     || !(analysis.result() instanceof Value.Input argument)
                     || !argument.path().isEmpty()
-                    || !isImmutableRecord(argument.type())
-                    || componentTypes(argument.type()).noneMatch(String.class::equals)) {
+                    || !isImmutableRecord(analysis.rowType())
+                    || componentTypes(analysis.rowType()).allMatch(Class::isPrimitive)) {
                 return Optional.empty();
             }
             return Optional.of(new Proven(
@@ -67,6 +81,12 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
 
         private static Stream<Class<?>> componentTypes(Class<?> record) {
             return RecordShape.of(record).components().stream().map(RecordShape.Component::type);
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // the question is which argument it returns
+        public boolean replaces(Object candidate, Object best) throws Exception {
+            return function.apply(best, candidate) != best;
         }
 
         @Override

@@ -3,21 +3,25 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.PartsRead;
 import java.lang.invoke.MethodType;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Converts boxed numbers, decimals, timestamps and records of primitives, decimals and times to words and back, with code generated per class. Stateless. */
 public abstract class WordCode {
-    /** Stored with each class, so that the code is unloaded with it. */
-    private static final ClassValue<WordCode> OF_RECORDS = new ClassValue<>() {
+    /** Stored with each class, so that the code is unloaded with it; by the components that are kept. */
+    private static final ClassValue<Map<BitSet, WordCode>> OF_RECORDS = new ClassValue<>() {
         @Override
-        protected WordCode computeValue(Class<?> type) {
-            return define(RecordShape.of(type));
+        protected Map<BitSet, WordCode> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
         }
     };
 
@@ -42,16 +46,28 @@ public abstract class WordCode {
     /** Stores the words of an object from an index on. */
     public abstract void store(Object value, long[] words, int at);
 
-    /** Returns whether objects of a class can be stored as words. */
-    static boolean takes(Class<?> type) {
+    /** Returns whether the given parts of the objects of a class can be stored as words. */
+    static boolean takes(Class<?> type, PartsRead parts) {
         return OF_BOXES.containsKey(type)
                 || logical(type).isPresent()
                 || (RecordShape.isPlain(type)
-                        && RecordShape.of(type).components().stream()
-                                .map(RecordShape.Component::type)
+                        && kept(type, parts).stream()
+                                .mapToObj(i ->
+                                        RecordShape.of(type).components().get(i).type())
                                 .allMatch(part -> part.isPrimitive()
                                         ? part != float.class
                                         : LogicalType.of(part).isPresent()));
+    }
+
+    /** Returns the components of a record that have some of the parts. */
+    private static BitSet kept(Class<?> record, PartsRead parts) {
+        List<String> accessors = PartsRead.accessors(record);
+        boolean isAll = parts.isAll() || !accessors.containsAll(parts.parts().keySet());
+        BitSet kept = new BitSet();
+        for (int i = 0; i < accessors.size(); i++) {
+            kept.set(i, isAll || parts.parts().containsKey(accessors.get(i)));
+        }
+        return kept;
     }
 
     /** Returns whether creating an object from its words allocates its components, which pays only for many objects. */
@@ -61,9 +77,10 @@ public abstract class WordCode {
                         .anyMatch(component -> !component.type().isPrimitive());
     }
 
-    static WordCode of(Class<?> type) {
+    /** Returns the code for a class that it {@link #takes}. The other components of a record become null or 0. */
+    static WordCode of(Class<?> type, PartsRead parts) {
         return type.isRecord()
-                ? OF_RECORDS.get(type)
+                ? OF_RECORDS.get(type).computeIfAbsent(kept(type, parts), kept -> define(RecordShape.of(type), kept))
                 : logical(type).<WordCode>map(Logical::new).orElseGet(() -> Objects.requireNonNull(OF_BOXES.get(type)));
     }
 
@@ -73,40 +90,40 @@ public abstract class WordCode {
     }
 
     /** Returns the number of words per object. */
-    static int width(Class<?> type) {
+    static int width(Class<?> type, PartsRead parts) {
         return type.isRecord()
-                ? Math.max(
-                        1,
-                        offset(
-                                RecordShape.of(type),
-                                RecordShape.of(type).components().size()))
+                ? Math.max(1, offset(RecordShape.of(type), kept(type, parts), Integer.MAX_VALUE))
                 : logical(type).isPresent() ? 2 : 1;
     }
 
-    /** Returns the first word of a component. One that is an object takes two. */
-    private static int offset(RecordShape shape, int component) {
-        return shape.components().stream()
-                .limit(component)
-                .mapToInt(before -> before.type().isPrimitive() ? 1 : 2)
+    private static int offset(RecordShape shape, BitSet kept, int component) {
+        return kept.stream()
+                .filter(before -> before < component)
+                .map(before -> shape.components().get(before).type().isPrimitive() ? 1 : 2)
                 .sum();
     }
 
-    private static WordCode define(RecordShape shape) {
+    private static WordCode define(RecordShape shape, BitSet kept) {
         RecordCode made = new RecordCode(WordCode.class);
         made.method("make", MAKE, code -> {
-            made.makeRecord(code, shape, i -> load(made, code, shape, i));
+            made.makeRecord(code, shape, i -> {
+                if (kept.get(i)) {
+                    load(made, code, shape, i, offset(shape, kept, i));
+                } else {
+                    code.visitInsn(zero(shape.components().get(i).type()));
+                }
+            });
             code.visitInsn(Opcodes.ARETURN);
         });
         made.method("store", STORE, code -> {
-            for (int i = 0; i < shape.components().size(); i++) {
-                store(made, code, shape, i);
-            }
+            kept.stream().forEach(i -> store(made, code, shape, i, offset(shape, kept, i)));
             code.visitInsn(Opcodes.RETURN);
         });
         made.method("fits", FITS, code -> {
             code.visitInsn(Opcodes.ICONST_1);
             for (int i = 0; i < shape.components().size(); i++) {
-                if (loadCode(made, code, shape.components().get(i).type())) {
+                if (kept.get(i)
+                        && loadCode(made, code, shape.components().get(i).type())) {
                     made.loadComponent(code, shape, i, 1);
                     call(code, "fits", FITS);
                     code.visitInsn(Opcodes.IAND);
@@ -117,10 +134,21 @@ public abstract class WordCode {
         return (WordCode) made.instance();
     }
 
-    private static void load(RecordCode made, MethodVisitor code, RecordShape shape, int component) {
+    /** Returns the instruction that loads the default value of a type. */
+    private static int zero(Class<?> type) {
+        return switch (Type.getType(type).getSort()) {
+            case Type.OBJECT, Type.ARRAY -> Opcodes.ACONST_NULL;
+            case Type.LONG -> Opcodes.LCONST_0;
+            case Type.FLOAT -> Opcodes.FCONST_0;
+            case Type.DOUBLE -> Opcodes.DCONST_0;
+            default -> Opcodes.ICONST_0;
+        };
+    }
+
+    private static void load(RecordCode made, MethodVisitor code, RecordShape shape, int component, int offset) {
         Class<?> type = shape.components().get(component).type();
         boolean isObject = loadCode(made, code, type);
-        place(code, 1, offset(shape, component));
+        place(code, 1, offset);
         if (isObject) {
             call(code, "make", MAKE);
             code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(RecordCode.argument(shape, component)));
@@ -130,14 +158,14 @@ public abstract class WordCode {
         }
     }
 
-    private static void store(RecordCode made, MethodVisitor code, RecordShape shape, int component) {
+    private static void store(RecordCode made, MethodVisitor code, RecordShape shape, int component, int offset) {
         Class<?> type = shape.components().get(component).type();
         if (loadCode(made, code, type)) {
             made.loadComponent(code, shape, component, 1);
-            place(code, 2, offset(shape, component));
+            place(code, 2, offset);
             call(code, "store", STORE);
         } else {
-            place(code, 2, offset(shape, component));
+            place(code, 2, offset);
             made.loadComponent(code, shape, component, 1);
             convert(code, type, Opcodes.I2L, "doubleToRawLongBits", "(D)J");
             code.visitInsn(Opcodes.LASTORE);

@@ -8,12 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.config.Configuration;
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -96,6 +101,55 @@ final class GroupedSelectionTest {
                 }
             }
         });
+    }
+
+    private record Sale(
+            float weight, long id, String note, boolean isPaid, BigDecimal price, double rate, LocalDate day) {}
+
+    private static Combiner<Object, Object> largest(SerializableComparator<Sale> order) {
+        @SuppressWarnings("unchecked") // as in Aggregators.max, whose function does not know the class
+        Comparator<Object> untyped = (Comparator<Object>) (Comparator<?>) order;
+        return Combiners.reducing((first, second) -> untyped.compare(second, first) > 0 ? second : first);
+    }
+
+    @Test
+    void ofManyGroupsOnlyTheComparedComponentsAreKeptAsWords() {
+        List<Combiner<Object, Object>> combiners = List.of(
+                largest(SerializableComparator.comparing(Sale::price)),
+                largest(SerializableComparator.comparing(Sale::day).thenComparing(Sale::rate)),
+                largest(SerializableComparator.comparing(Sale::isPaid)
+                        .thenComparing(Sale::id)
+                        .reversed()),
+                largest(SerializableComparator.comparing(Sale::weight).thenComparing(Sale::note)));
+        Seeds.each("GroupedSelectionTest#ofManyGroupsOnlyTheComparedComponentsAreKeptAsWords", 1, seed -> {
+            Random random = new Random(seed);
+            List<Pair<Object, Object>> rows = IntStream.range(0, 50_000)
+                    .mapToObj(row -> new Pair<Object, Object>(
+                            random.nextInt(2 * ObjectSlots.FEW),
+                            new Sale(
+                                    random.nextInt(3),
+                                    random.nextLong(),
+                                    row % 7 == 0 ? null : "note " + row,
+                                    random.nextBoolean(),
+                                    row > 45_000 && row % 9 == 0
+                                            ? null
+                                            : BigDecimal.valueOf(random.nextInt(9), row % 2),
+                                    random.nextGaussian(),
+                                    LocalDate.ofEpochDay(random.nextInt(3)))))
+                    .toList();
+            for (Combiner<Object, Object> combiner : combiners) {
+                assertThat(new GroupTable(combiner, codecs).isColumnar()).isTrue();
+                try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+                    assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
+                }
+            }
+        });
+
+        ObjectSlots ranks = new ObjectSlots(PartsRead.of(PartsRead.accessor(Sale.class, "price"), PartsRead.ALL));
+        ranks.resize(1);
+        ranks.set(0, new Sale(1, 2, "note", true, BigDecimal.TEN, 3, LocalDate.EPOCH));
+        ranks.resize(2 * ObjectSlots.FEW);
+        assertThat(ranks.get(0)).isEqualTo(new Sale(0, 0, null, false, BigDecimal.TEN, 0, null));
     }
 
     @Test
