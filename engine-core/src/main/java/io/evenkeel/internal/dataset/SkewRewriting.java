@@ -18,67 +18,67 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What {@link SkewStrategies} build plans with. All nodes bear the call site of the operation that the user called.
+ * The operations with which {@link SkewStrategies} build plans. All nodes carry the call site of the user's operation.
  * Thread-safe.
  */
 public interface SkewRewriting {
 
-    /** The operation that is rewritten. */
+    /** Returns the call site of the operation being rewritten. */
     CallSite callSite();
 
     Configuration configuration();
 
     CodecRegistry codecs();
 
-    /** How many tasks run at a time. */
+    /** Returns the number of tasks that run concurrently. */
     int slots();
 
-    /** What a dataset promises when it is computed a second time. */
+    /** Returns a dataset's guarantee on recomputation. */
     Determinism determinism(Dataset<?> rows);
 
-    /** Puts a narrow operator, which gives the same for the same rows in the same order, on pairs; it gives pairs. */
+    /** Applies a narrow operator from pairs to pairs. It must be deterministic for the same rows in the same order. */
     <K, V, L, W> KeyedDataset<L, W> pipe(KeyedDataset<K, V> rows, Operator<Pair<K, V>, Pair<L, W>> operator);
 
-    /** The plain aggregation. */
+    /** Returns the aggregation without skew handling. */
     <K, V, C> KeyedDataset<K, C> combine(KeyedDataset<K, V> rows, OptionalInt partitions);
 
-    /** Combines what {@link #combine} made of parts of the values. */
+    /** Merges the partial aggregates that {@link #combine} produced. */
     <K, C> KeyedDataset<K, C> merge(KeyedDataset<K, C> parts, OptionalInt partitions);
 
-    /** The plain grouping. */
+    /** Returns the grouping without skew handling. */
     <K, V> KeyedDataset<K, Iterable<V>> group(KeyedDataset<K, V> rows, OptionalInt partitions);
 
-    /** The plain join. Its values are pairs or left values, as the type says. */
+    /** Returns the join without skew handling. Its values are pairs or left values, depending on the join type. */
     <K> KeyedDataset<K, Object> join(
             JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, OptionalInt partitions);
 
-    /** Into how many partitions a shuffle of these goes when nobody says. */
+    /** Returns the default number of shuffle partitions for these inputs. */
     int shufflePartitions(KeyedDataset<?, ?> left, KeyedDataset<?, ?> right);
 
-    /** Gives a value to all tasks; empty if it is too large to be broadcast. */
+    /** Broadcasts a value to all tasks; returns empty if it is too large. */
     <T> Optional<Broadcast<T>> broadcast(T value);
 
     /** Returns the estimated size of the broadcast build sides that the tasks which compute a dataset hold. */
     long buildBytesInStage(Dataset<?> rows);
 
-    /** A counter with a name that tells what for. */
+    /** Returns a counter with a descriptive name. */
     LongAccumulator counter(String name);
 
     /**
-     * The same rows for a strategy that reads them before the operation does. Unless their functions are proven pure, a job
-     * writes them to a temporary cache, so that these functions run once per row.
+     * Returns the same rows for a strategy that reads them before the operation does. Unless their functions are proven
+     * pure, a job writes them to a temporary cache, so that these functions run once per row.
      */
     <K, V> KeyedDataset<K, V> materialize(KeyedDataset<K, V> rows);
 
     /** Notes that the operation does not read rows from {@link #materialize} again. */
     void release(KeyedDataset<?, ?> rows);
 
-    /** Which keys have most rows. Runs a job. */
+    /** Returns the keys with the most rows. Runs a job. */
     <K> KeyDistribution<K> sample(KeyedDataset<K, ?> rows, double fraction);
 
     /** Runs an action on all partitions. */
     <T, R> void run(Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results);
 
-    /** The same on a plan that stays as it is, so that its shuffles serve the job that follows. */
+    /** Runs an action without rewriting the plan, so that the following job can reuse its shuffles. */
     <T, R> void runAsPlanned(Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results);
 }

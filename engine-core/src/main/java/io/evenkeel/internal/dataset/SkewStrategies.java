@@ -9,36 +9,37 @@ import io.evenkeel.internal.plan.JoinType;
 import java.util.Optional;
 
 /**
- * Rewrites joins and aggregations so that hot keys do less harm; found by {@link java.util.ServiceLoader}. What it gives has
- * the rows that the plain operation has. Thread-safe.
+ * Rewrites joins and aggregations so that hot keys do less harm; found by {@link java.util.ServiceLoader}. A rewritten
+ * operation returns the same rows as the original. Thread-safe.
  */
 public interface SkewStrategies {
 
     /**
-     * A join as a {@link Skew} says.
+     * Returns a join with the given {@link Skew} handling.
      *
-     * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT} if a step is not for this kind of join
+     * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT} if a step does not apply to this kind of
+     *     join
      */
     <K, V, W> KeyedDataset<K, Object> join(
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> left, KeyedDataset<K, W> right, Skew skew);
 
     /**
-     * How to join two sides without a shuffle, where the files that one comes from are small beside those of the other.
+     * Returns a strategy that joins without a shuffle, if one side's files are small compared with the other's.
      *
-     * @param left how many bytes the files of the left side have
-     * @param right the same for the right side
-     * @return empty if both are to be shuffled
+     * @param left the size of the left side's files, in bytes
+     * @param right the size of the right side's files, in bytes
+     * @return empty if both sides must be shuffled
      */
     default Optional<Skew> broadcast(SkewRewriting rewriting, JoinType type, long left, long right) {
         return Optional.empty();
     }
 
     /**
-     * One side of a join without most of the rows whose keys the other side has not. May run a job.
+     * Returns one side of a join without most of the rows whose keys are absent from the other side. May run a job.
      *
-     * @param bytes how many the files have that the rows come from
-     * @param hashes those of the keys of the other side
-     * @return empty where that would not pay
+     * @param bytes the size of the files that the rows come from
+     * @param hashes the key hashes of the other side
+     * @return empty if filtering would not pay off
      */
     default <K, V> Optional<KeyedDataset<K, V>> withKeys(
             SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
@@ -46,19 +47,19 @@ public interface SkewStrategies {
     }
 
     /**
-     * An aggregation as a {@link Skew} says; what combines the values, the rewriting knows.
+     * Returns an aggregation with the given {@link Skew} handling; the rewriting supplies the combiner.
      *
-     * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT} if a step is not for aggregations
+     * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT} if a step does not apply to aggregations
      */
     <K, V, C> KeyedDataset<K, C> combine(SkewRewriting rewriting, KeyedDataset<K, V> rows, Skew skew);
 
     /**
-     * All values of each key as a {@link Skew} says, which can drop keys and say how many partitions there are.
+     * Groups the values by key with the given {@link Skew} handling, which can drop keys and set the partition count.
      *
      * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT} if a step does more
      */
     <K, V> KeyedDataset<K, Iterable<V>> group(SkewRewriting rewriting, KeyedDataset<K, V> rows, Skew skew);
 
-    /** The rows without those of some keys, with the count of what was dropped. */
+    /** Returns the rows without those of certain keys, with a count of the dropped rows. */
     <K, V> KeptRows<K, V> drop(SkewRewriting rewriting, KeyedDataset<K, V> rows, SkewStep step);
 }

@@ -1,4 +1,4 @@
-/** What the front door asks other modules for. */
+/** The services that the public API requires from other modules. */
 @NullMarked
 package io.evenkeel.internal.dataset;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What one action requires of the plan that is optimized for it. Confined to one thread. */
+/** The requirements of one action on the plan that is optimized for it. Confined to one thread. */
 final class Request {
 
     private final @Nullable List<SerializableFunction<Object, Object>> readers;

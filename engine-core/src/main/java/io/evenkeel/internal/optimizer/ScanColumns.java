@@ -32,7 +32,7 @@ final class ScanColumns {
 
     private ScanColumns() {}
 
-    /** What one scan reads. */
+    /** The columns that one scan reads. */
     record Scan(String text, boolean isPruned) {}
 
     /** A consumer of rows, with the functions through which it reads them; none if it takes whole rows. */
@@ -70,7 +70,7 @@ final class ScanColumns {
         } else if (node instanceof PipeNode pipe
                 && pipe.operator().isRowByRow()
                 && readers.stream().anyMatch(ScanColumns::samples)) {
-            return readers; // a sample asks the scan for the position of each row, whatever lies between them
+            return readers; // a sample asks the scan for the position of each row, whatever operators are in between
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof PartitionOperator<?, ?> map) {
             return List.of(new Reader(node, List.of(new SomeParts(FunctionReads.ofPartition(map.function())))));
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FunctionOperator<?, ?> map) {

@@ -5,13 +5,12 @@ import io.evenkeel.storage.StorageLevel;
 import java.util.List;
 
 /**
- * The input's rows, kept when they are computed for the first time and read from there afterwards, until the program says
- * that they are not to be kept any more. Changes no row. What is kept may be lost, and is then computed again: the promise is
- * the input's.
+ * Caches the input's rows when they are first computed, and reads them from the cache until the program unpersists
+ * them. Changes no row. Cached rows may be lost and are then recomputed, so its determinism is the input's.
  */
 public final class CacheNode extends PlanNode {
 
-    /** Who added a cache, and what the engine may do with it. */
+    /** The origin of a cache, which determines what the engine may do with it. */
     public enum Kind {
         /** The program asked for it. */
         PERSISTED,
@@ -31,9 +30,9 @@ public final class CacheNode extends PlanNode {
     private final Kind kind;
 
     /**
-     * Keeps the rows of a node.
+     * Caches the rows of a node.
      *
-     * @param level where and how they are kept
+     * @param level where and how they are stored
      */
     public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level) {
         this(id, callSite, input, level, Kind.PERSISTED);

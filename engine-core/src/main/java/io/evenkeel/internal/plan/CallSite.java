@@ -3,7 +3,7 @@ package io.evenkeel.internal.plan;
 import java.io.Serializable;
 
 /**
- * Where in the user's program an operator was called. Immutable.
+ * The location in the user's program where an operator was called. Immutable.
  *
  * @param operation the operator, such as {@code reduceByKey}
  * @param place file and line, such as {@code WordCount.java:20}

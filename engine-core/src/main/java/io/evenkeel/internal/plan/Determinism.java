@@ -1,15 +1,15 @@
 package io.evenkeel.internal.plan;
 
-/** What a plan node gives when it is computed a second time. */
+/** The guarantee that a plan node makes about its output on recomputation. */
 public enum Determinism {
     /** The same rows in the same order. */
     DETERMINATE,
     /** The same rows, maybe in another order. */
     UNORDERED,
-    /** Maybe other rows: what was computed from them must be computed again from one version of them. */
+    /** Possibly different rows: everything derived from them must be recomputed from a single version. */
     INDETERMINATE;
 
-    /** The weaker of the two promises. */
+    /** Returns the weaker of the two guarantees. */
     public Determinism and(Determinism other) {
         return compareTo(other) >= 0 ? this : other;
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stage boundary: rows of the input are split into key and value, combined where the reader aggregates, and written
- * for as many reducers as the partitioning says. What is read at the other side is a {@link ReduceNode}'s matter.
+ * A stage boundary: rows of the input are split into key and value, combined if the reader aggregates, and written for
+ * the reducers of the partitioning. A {@link ReduceNode} defines the read side.
  *
  * <p>Outputs are read in map order, so only combining, whose order depends on memory, loses the order.
  */
@@ -22,10 +22,10 @@ public final class ExchangeNode extends PlanNode {
     private final Optional<Combiner<Object, Object>> combiner;
 
     /**
-     * Ends a stage behind a node.
+     * Ends a stage after a node.
      *
-     * @param key gives the key of an input row
-     * @param value gives the value of an input row
+     * @param key extracts the key of an input row
+     * @param value extracts the value of an input row
      * @param combiner combines values of one key before they are written
      */
     public ExchangeNode(

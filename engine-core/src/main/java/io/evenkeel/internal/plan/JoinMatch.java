@@ -28,7 +28,7 @@ public record JoinMatch(
         PREDICATE("a condition"),
         /** The closed intervals overlap. */
         RANGE("a range condition"),
-        /** The same, but the right interval excludes its upper bound. */
+        /** The intervals overlap, but the right interval excludes its upper bound. */
         HALF_OPEN_RANGE("a range condition"),
         /** The right lower bound is the largest that does not exceed the left one; of equal ones, the first. */
         AS_OF("an as-of condition");

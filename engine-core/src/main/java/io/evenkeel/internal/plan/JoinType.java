@@ -1,14 +1,14 @@
 package io.evenkeel.internal.plan;
 
-/** Which rows of two sides a join gives. */
+/** The type of a join, which determines the rows it emits. */
 public enum JoinType {
     /** Every pair of values whose keys match. */
     INNER("inner join"),
-    /** The same, and the left rows without a match. */
+    /** The matching pairs, and the left rows without a match. */
     LEFT_OUTER("left outer join"),
-    /** The same, and the right rows without a match. */
+    /** The matching pairs, and the right rows without a match. */
     RIGHT_OUTER("right outer join"),
-    /** The same, and the rows of both sides without a match. */
+    /** The matching pairs, and the rows of both sides without a match. */
     FULL_OUTER("full outer join"),
     /** The left rows with a match, each once. */
     SEMI("semi join"),
@@ -23,12 +23,12 @@ public enum JoinType {
         this.description = description;
     }
 
-    /** What it is called in plans. */
+    /** Returns its name in plans. */
     public String describe() {
         return description;
     }
 
-    /** Whether its rows are pairs of a left and a right value; otherwise they are left rows. */
+    /** Returns whether its rows are pairs of a left and a right value; otherwise they are left rows. */
     public boolean givesPairs() {
         return switch (this) {
             case INNER, LEFT_OUTER, RIGHT_OUTER, FULL_OUTER -> true;
@@ -36,7 +36,7 @@ public enum JoinType {
         };
     }
 
-    /** Whether left rows without a match are given. */
+    /** Returns whether unmatched left rows are emitted. */
     public boolean keepsLeft() {
         return switch (this) {
             case LEFT_OUTER, FULL_OUTER, ANTI, SUBTRACT -> true;
@@ -44,7 +44,7 @@ public enum JoinType {
         };
     }
 
-    /** Whether right rows without a match are given. */
+    /** Returns whether unmatched right rows are emitted. */
     public boolean keepsRight() {
         return switch (this) {
             case RIGHT_OUTER, FULL_OUTER -> true;
@@ -52,7 +52,7 @@ public enum JoinType {
         };
     }
 
-    /** Whether null keys match null keys. */
+    /** Returns whether null keys match null keys. */
     public boolean matchesNull() {
         return this == SUBTRACT;
     }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.plan;
 import io.evenkeel.id.NodeId;
 import java.util.List;
 
-/** Rows made of whole partitions of several inputs where they lie, without an exchange. */
+/** Merges whole partitions of several inputs, without an exchange. */
 public final class MergeNode extends PlanNode {
 
     private final MergeOperator operator;

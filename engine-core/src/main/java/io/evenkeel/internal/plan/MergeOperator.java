@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** What is made of partitions that are read where they lie. Immutable. */
+/** An operator that merges partitions without a shuffle. Immutable. */
 public sealed interface MergeOperator extends Serializable {
 
     String describe();
 
-    /** How many partitions it gives, when its inputs have so many each: as many, unless it says otherwise. */
+    /** Returns the number of output partitions for these input partition counts; by default that of the first input. */
     default int partitions(List<Integer> inputs) {
         return inputs.get(0);
     }
 
-    /** What one of its partitions is made of, in order: that of its number of each input, unless it says otherwise. */
+    /** Returns the input partitions of an output partition, in order; by default the same index of each input. */
     default List<Part> parts(int partition, List<Integer> inputs) {
         List<Part> parts = new ArrayList<>();
         for (int input = 0; input < inputs.size(); input++) {
@@ -26,10 +26,10 @@ public sealed interface MergeOperator extends Serializable {
         return parts;
     }
 
-    /** Whether other rows come out when rows come in another order. */
+    /** Returns whether the output rows depend on the order of the input rows. */
     boolean dependsOnOrder();
 
-    /** Whether the order of its rows may differ at a second computation, though that of its inputs does not. */
+    /** Returns whether the output order may change on recomputation even if the input order does not. */
     boolean losesOrder();
 
     /** One partition of one input. */
@@ -53,7 +53,7 @@ public sealed interface MergeOperator extends Serializable {
         }
     }
 
-    /** What a function makes of the rows of two partitions. */
+    /** Applies a function to the rows of two partitions. */
     record ZipPartitions(SerializableBiFunction<Iterator<Object>, Iterator<Object>, Iterator<Object>> function)
             implements MergeOperator {
         @Override
@@ -100,7 +100,7 @@ public sealed interface MergeOperator extends Serializable {
         }
     }
 
-    /** Neighbouring partitions of one input, one after the other, so that fewer are left. */
+    /** Concatenates adjacent partitions of one input to reduce their number. */
     record Coalesce(int wanted) implements MergeOperator {
         @Override
         public String describe() {
@@ -137,7 +137,7 @@ public sealed interface MergeOperator extends Serializable {
         }
     }
 
-    /** What a reducer makes of rows that lie by their keys already, partition beside partition. */
+    /** Applies a reduce operator, partition by partition, to inputs that are already partitioned by key. */
     record ReduceInPlace(ReduceOperator operator, List<KeyedSide> sides) implements MergeOperator {
 
         /** Copies the sides. */
@@ -161,7 +161,7 @@ public sealed interface MergeOperator extends Serializable {
         }
     }
 
-    /** How key and value are taken from the rows of an input. */
+    /** The functions that extract key and value from the rows of an input. */
     record KeyedSide(SerializableFunction<Object, Object> key, SerializableFunction<Object, Object> value)
             implements Serializable {}
 }

@@ -7,24 +7,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Which reducer a row goes to. */
+/** The rule that assigns rows to reducers. */
 public sealed interface Partitioning {
 
-    /** How many reducers there are; at least 1. */
+    /** Returns the number of reducers; at least 1. */
     int partitions();
 
     String describe();
 
-    /** The same rule for another number of reducers, which the user gives. */
+    /** Returns the same rule with a user-specified number of reducers. */
     Partitioning withPartitions(int partitions);
 
-    /** Whether the user said how many reducers there are. */
+    /** Returns whether the user specified the number of reducers. */
     boolean isCountGiven();
 
     /** By the structural hash of the key. Immutable. */
     record Hash(int partitions, boolean isCountGiven) implements Partitioning {
 
-        /** As many reducers as the engine thinks right. */
+        /** Creates a partitioning whose number of reducers the engine chose. */
         public Hash(int partitions) {
             this(partitions, false);
         }
@@ -59,7 +59,7 @@ public sealed interface Partitioning {
         }
     }
 
-    /** By a function of the user's. Immutable. */
+    /** By a user-defined function. Immutable. */
     record Custom(Partitioner<Object> partitioner) implements Partitioning {
 
         @Override
@@ -87,13 +87,13 @@ public sealed interface Partitioning {
     }
 
     /**
-     * By ranges of a serializable order of the keys. The bounds come from a sample that the first job takes; once taken they are
-     * part of the lineage and never change. A range ends with its bound; a bound that stands twice has a range for itself
-     * alone. Thread-safe.
+     * By ranges of a serializable order of the keys. The bounds come from a sample that the first job takes; once taken
+     * they are part of the lineage and never change. A range includes its upper bound; a bound that occurs twice gets a
+     * range of its own. Thread-safe.
      */
     record Range(int partitions, boolean isCountGiven, Comparator<Object> order, AtomicReference<List<Object>> bounds)
             implements Partitioning {
-        /** As many reducers as the engine thinks right. */
+        /** Creates a partitioning whose number of reducers the engine chose. */
         public Range(int partitions, Comparator<Object> order) {
             this(partitions, false, order, new AtomicReference<>());
         }

@@ -4,12 +4,11 @@ import io.evenkeel.id.NodeId;
 import java.util.List;
 
 /**
- * One step of a job, as data: what it does, on what, and what it promises. A plan is the tree (in general: the graph
- * without cycles) below its last node. Two nodes are equal if they are one object; they are immutable, and hold the user's
- * functions.
+ * One step of a job, as data: its operation, inputs and guarantees. A plan is the tree (in general, the DAG) below its
+ * last node. Nodes are compared by identity, are immutable, and hold the user's functions.
  *
- * <p>A plan may be as deep as a program's loops make it. So a node knows what follows from its inputs from the start, and
- * who reads a plan does so by {@link PlanFold} or {@link PlanOrder}, not by calls within calls.
+ * <p>A program's loops can make a plan arbitrarily deep. A node therefore derives its properties from its inputs at
+ * construction, and plans are traversed with {@link PlanFold} or {@link PlanOrder}, never recursively.
  */
 public abstract sealed class PlanNode
         permits SourceNode, PipeNode, CacheNode, UnionNode, MergeNode, ExchangeNode, ReduceNode {
@@ -28,7 +27,7 @@ public abstract sealed class PlanNode
         this.determinism = determinism;
     }
 
-    /** The weakest promise of some nodes. */
+    /** Returns the weakest determinism among the nodes. */
     static Determinism weakest(List<? extends PlanNode> nodes) {
         Determinism weakest = Determinism.DETERMINATE;
         for (PlanNode node : nodes) {
@@ -49,7 +48,7 @@ public abstract sealed class PlanNode
         return inputs;
     }
 
-    /** How many partitions its rows lie in; at least 1. */
+    /** Returns the number of output partitions; at least 1. */
     public final int partitions() {
         return partitions;
     }
@@ -58,7 +57,7 @@ public abstract sealed class PlanNode
         return determinism;
     }
 
-    /** What it does, in a few words, such as {@code hash exchange}. */
+    /** Returns a short description, such as {@code hash exchange}. */
     public abstract String describe();
 
     /** Calls the visitor's method for this kind of node. */

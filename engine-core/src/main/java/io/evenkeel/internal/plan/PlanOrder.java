@@ -10,22 +10,22 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Puts the nodes of a plan in order: each once, behind its inputs. Takes time and memory that grow with the plan, however
- * deep it is and however many ways lead to a node. Stateless.
+ * Sorts the nodes of a plan topologically: each once, after its inputs. Time and memory are proportional to the plan's
+ * size, however deep it is and however many paths lead to a node. Stateless.
  */
 public final class PlanOrder {
 
     private PlanOrder() {}
 
-    /** All nodes of a plan; the last one is its root. */
+    /** Returns all nodes of a plan; the last one is its root. */
     public static List<PlanNode> of(PlanNode root) {
         return of(root, PlanNode::inputs);
     }
 
     /**
-     * A part of a plan.
+     * Returns the nodes of a part of a plan.
      *
-     * @param inputs says which nodes come before a node; is asked once for each
+     * @param inputs returns the predecessors of a node; called once per node
      */
     public static List<PlanNode> of(PlanNode root, Function<PlanNode, List<PlanNode>> inputs) {
         List<PlanNode> order = new ArrayList<>();

@@ -12,14 +12,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What computes plans: the engine's own scheduler, or another engine. Thread-safe: jobs may run side by side. */
+/** Executes plans: the engine's own scheduler, or another engine. Thread-safe: jobs may run concurrently. */
 public interface PlanRunner extends AutoCloseable {
 
     /**
-     * Runs an action on some partitions of a plan and waits for its end. Interrupting the caller cancels the job.
+     * Runs an action on some partitions of a plan and waits for it to finish. Interrupting the caller cancels the job.
      *
-     * @param callSite what the user called, for progress and messages
-     * @param results is given each partition's answer once, in no particular order, on one thread at a time
+     * @param callSite the user's call, for progress and messages
+     * @param results receives each partition's result once, in no particular order, on one thread at a time
      * @throws io.evenkeel.error.EngineException if the job failed or was cancelled
      */
     <T, R> void run(
@@ -30,7 +30,7 @@ public interface PlanRunner extends AutoCloseable {
             ResultHandler<R> results);
 
     /**
-     * Refuses an action that would wait for itself: one that is called by a function in a task, or by a listener.
+     * Rejects an action that would wait for itself: one called from a function in a task, or from a listener.
      *
      * @throws io.evenkeel.error.EngineException with {@code INVALID_ARGUMENT}
      */
@@ -39,7 +39,7 @@ public interface PlanRunner extends AutoCloseable {
     /** Picks up changes to the settings of remote stores; called before the driver lists input files. */
     default void refreshStoreSettings() {}
 
-    /** Has jobs that are started meanwhile, by this thread, share slots with others as a pool does. */
+    /** Runs the supplier so that the jobs this thread starts meanwhile share slots as members of the pool. */
     default <T> T inPool(String name, Supplier<T> jobs) {
         return jobs.get();
     }
@@ -48,8 +48,8 @@ public interface PlanRunner extends AutoCloseable {
     void cancelJobs(String reason);
 
     /**
-     * No plan names this shuffle any more: what was written for it can be deleted. Not called while a job runs whose plan
-     * names it.
+     * Releases a shuffle that no plan references any more, so that its output can be deleted. Not called while a
+     * running job's plan references it.
      */
     void release(ShuffleId shuffle);
 
@@ -61,38 +61,33 @@ public interface PlanRunner extends AutoCloseable {
         return 0;
     }
 
-    /**
-     * The rows of a {@link CacheNode} need not be kept any more: what is kept is removed, and nothing is kept from now.
-     * Tasks that read it go on.
-     */
+    /** Removes the cached rows of a {@link CacheNode} and stops caching them. Tasks that read it continue. */
     void unpersist(NodeId cached);
 
-    /** How many partitions of a {@link CacheNode} are kept now. */
+    /** Returns the number of currently cached partitions of a {@link CacheNode}. */
     default int kept(CacheNode cached) {
         return kept(cached.id(), cached.partitions());
     }
 
-    /** The same, by its id and number of partitions. */
+    /** Returns the number of currently cached partitions, given the node's id and partition count. */
     int kept(NodeId cached, int partitions);
 
-    /** What is kept of a dataset now: bytes in memory, then bytes on disk, of all copies. */
+    /** Returns the cached size of a dataset, including all replicas: bytes in memory, then bytes on disk. */
     long[] keptBytes(NodeId cached);
 
-    /** The rows of a {@link CacheNode} can't be computed again: they are not dropped where they can't be written. */
+    /** Marks the rows of a {@link CacheNode} as not recomputable: they are not dropped if they cannot be written. */
     void setUnrepeatable(NodeId cached);
 
-    /** Whether the rows of a {@link CacheNode} are kept when they are computed: true until {@link #unpersist}. */
+    /** Returns whether the rows of a {@link CacheNode} are cached when computed: true until {@link #unpersist}. */
     boolean isKept(NodeId cached);
 
-    /**
-     * Takes a value for tasks to read.
-     */
+    /** Registers a value for tasks to read. */
     void broadcast(BroadcastId id, @Nullable Object value);
 
     /** Drops the executors' copies of a broadcast value; they fetch it again when they need it. */
     void unpersistBroadcast(BroadcastId id);
 
-    /** Drops a broadcast value for ever; tasks that ask for it later are told where it was destroyed. */
+    /** Drops a broadcast value permanently; tasks that request it later get an error naming where it was destroyed. */
     void destroyBroadcast(BroadcastId id, String destroyedAt);
 
     /**
@@ -110,14 +105,14 @@ public interface PlanRunner extends AutoCloseable {
                         + " On Spark, use the Executors tab of the Spark UI.");
     }
 
-    /** How many tasks run at a time. */
+    /** Returns the number of tasks that run concurrently. */
     int slots();
 
-    /** Cancels what runs, waits for it, and removes everything the runner made. Idempotent. */
+    /** Cancels running jobs, waits for them, and removes everything the runner created. Idempotent. */
     @Override
     void close();
 
-    /** Takes the answer of one partition. */
+    /** Receives the result of one partition. */
     @FunctionalInterface
     interface ResultHandler<R> {
         void accept(PartitionIndex partition, R result);

@@ -7,7 +7,7 @@ import io.evenkeel.internal.event.EventBus;
 /** Opens the runner for a master, found by {@link java.util.ServiceLoader}. */
 public interface PlanRunnerFactory {
 
-    /** Whether it runs jobs where this master says. */
+    /** Returns whether it can run jobs on this master. */
     boolean supports(JobMaster master);
 
     /**

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A plan as text: a node a line, its inputs indented below it. Stateless. */
+/** Formats a plan: one node per line, with its inputs indented below it. Stateless. */
 public final class PlanText {
 
-    /** Deeper nodes are not indented further, but say how deep they are. */
+    /** Deeper nodes are not indented further, but show their depth. */
     private static final int MOST_INDENTED = 50;
 
     private PlanText() {}
@@ -21,9 +21,9 @@ public final class PlanText {
     }
 
     /**
-     * The same with remarks.
+     * Formats a plan with remarks.
      *
-     * @param remark what stands behind a node's properties; empty for nothing
+     * @param remark returns the text to print after a node's properties; empty for none
      */
     public static String of(PlanNode root, Function<PlanNode, String> remark) {
         StringBuilder text = new StringBuilder();

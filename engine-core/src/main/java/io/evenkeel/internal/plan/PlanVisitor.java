@@ -1,9 +1,9 @@
 package io.evenkeel.internal.plan;
 
 /**
- * What is done with a node, for each kind there is: who reads plans does not compile while a kind is forgotten.
+ * A visitor with one method per kind of node, so that a forgotten kind is a compile error.
  *
- * @param <R> what comes of it
+ * @param <R> the result type
  */
 public interface PlanVisitor<R> {
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** The functions by which rows become keys and values. They are named records, so that they can be told apart. */
+/** The functions that extract keys and values from rows. They are named records, so that they can be recognized. */
 public final class Projections {
 
     private Projections() {}
@@ -23,20 +23,20 @@ public final class Projections {
     /** No key. */
     public record NoKey<T>() implements SerializableFunction<T, Object> {
         @Override
-        @SuppressWarnings("NullAway") // "none" is a key like any other to the codecs
+        @SuppressWarnings("NullAway") // the codecs treat null like any other key
         public Object apply(T row) {
             return null;
         }
     }
 
-    /** The same for every row. */
+    /** Returns the same value for every row. */
     public record Constant<T, R extends Serializable>(R constant) implements SerializableFunction<T, R> {
         @Override
         public R apply(T row) {
             return constant;
         }
 
-        /** The same, where nobody looks at the class of values. */
+        /** Returns this function with an untyped result. */
         public SerializableFunction<T, Object> untyped() {
             return Projections.untyped(this);
         }
@@ -58,10 +58,10 @@ public final class Projections {
         }
     }
 
-    /** So many functions are one within the other, which the JVM compiles to one piece; those behind them are in a list. */
+    /** The maximum number of nested functions, which the JIT compiles as one unit; further ones go into a list. */
     private static final int MOST_NESTED = 8;
 
-    /** One function after another. Loops make thousands, which no stack would hold one within the other. */
+    /** Composes two functions. Loops can compose thousands, which would overflow the stack if nested. */
     public static <A, B, C> SerializableFunction<A, C> inTurn(
             SerializableFunction<? super A, ? extends B> first, SerializableFunction<? super B, C> second) {
         if (first instanceof SameValue) {
@@ -94,7 +94,7 @@ public final class Projections {
         return steps;
     }
 
-    /** Two functions; how many they are with those in the first. */
+    /** Two composed functions; the length includes those nested in the first. */
     private record Then<A, B, C>(
             SerializableFunction<? super A, ? extends B> first, SerializableFunction<? super B, C> second, int length)
             implements SerializableFunction<A, C> {
@@ -110,7 +110,7 @@ public final class Projections {
             implements SerializableFunction<A, C> {
 
         @Override
-        @SuppressWarnings("unchecked") // each function takes what the one before gives
+        @SuppressWarnings("unchecked") // each function accepts the result of the previous one
         public C apply(A row) throws Exception {
             Object value = row;
             for (SerializableFunction<Object, Object> function : functions) {
@@ -154,7 +154,7 @@ public final class Projections {
         }
     }
 
-    /** Whether a group has values on both sides. */
+    /** Tests whether a group has values on both sides. */
     public record InBoth() implements SerializablePredicate<Object> {
         @Override
         public boolean test(Object row) {
@@ -172,7 +172,7 @@ public final class Projections {
         }
     }
 
-    /** Whether a pair's key is between two, in natural order. */
+    /** Tests whether a pair's key is between two bounds, in natural order. */
     public record KeyInRange<K, V>(K lower, K upper) implements SerializablePredicate<Pair<K, V>> {
         @Override
         public boolean test(Pair<K, V> pair) {
@@ -181,7 +181,7 @@ public final class Projections {
         }
     }
 
-    /** Whether a pair has a key. */
+    /** Tests whether a pair has the given key. */
     public record IsKey<K, V>(K key) implements SerializablePredicate<Pair<K, V>> {
         @Override
         public boolean test(Pair<K, V> pair) {
@@ -189,7 +189,7 @@ public final class Projections {
         }
     }
 
-    /** The user functions that a function consists of: itself, unless it is one of this class. */
+    /** Returns the user functions that a function consists of: itself, unless it is one of this class. */
     public static List<Object> userFunctions(Object function) {
         List<?> parts;
         if (function instanceof Then<?, ?, ?> then) {
@@ -210,19 +210,19 @@ public final class Projections {
         return parts.stream().flatMap(part -> userFunctions(part).stream()).toList();
     }
 
-    /** The same function, seen with other types. */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say; a plan holds functions of Object
+    /** Casts a function to other types. */
+    @SuppressWarnings("unchecked") // values have the user's declared types; a plan holds functions of Object
     public static <A, B> SerializableFunction<A, B> untyped(SerializableFunction<?, ?> function) {
         return (SerializableFunction<A, B>) function;
     }
 
-    /** The same for a function of two values. */
+    /** Casts a two-argument function to other types. */
     @SuppressWarnings("unchecked")
     public static <A, B, R> SerializableBiFunction<A, B, R> untypedPair(SerializableBiFunction<?, ?, ?> function) {
         return (SerializableBiFunction<A, B, R>) function;
     }
 
-    /** The same partitioner, seen with another type of keys. */
+    /** Casts a partitioner to another key type. */
     @SuppressWarnings("unchecked")
     public static Partitioner<Object> untyped(Partitioner<?> partitioner) {
         return (Partitioner<Object>) partitioner;

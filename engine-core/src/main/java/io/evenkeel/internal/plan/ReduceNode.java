@@ -9,7 +9,7 @@ public final class ReduceNode extends PlanNode {
     private final List<ExchangeNode> exchanges;
     private final ReduceOperator operator;
 
-    /** Refuses exchanges that don't lie partition beside partition. */
+    /** Rejects exchanges with different partition counts. */
     public ReduceNode(NodeId id, CallSite callSite, List<ExchangeNode> exchanges, ReduceOperator operator) {
         super(id, callSite, exchanges, exchanges.get(0).partitions(), promise(exchanges, operator));
         this.exchanges = List.copyOf(exchanges);
@@ -22,7 +22,7 @@ public final class ReduceNode extends PlanNode {
         }
     }
 
-    /** Aggregations and joins give rows in an order that depends on whether memory was short. */
+    /** Aggregations and joins emit rows in an order that depends on whether memory was short. */
     private static Determinism promise(List<ExchangeNode> exchanges, ReduceOperator operator) {
         return weakest(exchanges)
                 .and(operator.traits().orderDependsOnMemory() ? Determinism.UNORDERED : Determinism.DETERMINATE);

@@ -17,10 +17,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reducer makes of the rows that exchanges bring it. Immutable.
+ * The operator that a reducer applies to the rows from its exchanges. Immutable.
  *
- * <p>A new kind says its {@link Traits} and gets a method in {@link ReduceVisitor}: nothing compiles before every place that
- * treats kinds differently has answered.
+ * <p>A new kind declares its {@link Traits} and gets a method in {@link ReduceVisitor}, so the code does not compile
+ * until every visitor handles it.
  */
 public sealed interface ReduceOperator extends Serializable {
 
@@ -28,12 +28,12 @@ public sealed interface ReduceOperator extends Serializable {
 
     Traits traits();
 
-    /** Whether the records that it gives may lack what nobody looks at. */
+    /** Returns whether unused columns may be pruned from its output records. */
     default boolean isPartial() {
         return false;
     }
 
-    /** The same for records that may. */
+    /** Returns the variant of this operator for records with pruned columns. */
     default ReduceOperator partial() {
         return this;
     }
@@ -47,12 +47,14 @@ public sealed interface ReduceOperator extends Serializable {
     <R> R accept(ReduceVisitor<R> visitor) throws Exception;
 
     /**
-     * What plans and rules ask of every kind.
+     * The properties that plans and rules need of every kind.
      *
-     * @param givesKeys whether its rows are pairs with the key by which they came, so that they lie by their keys behind it
-     * @param scattersNullKeys whether rows without a key may lie in any partition behind it
-     * @param orderDependsOnMemory whether its rows come in another order when memory is short
-     * @param splittable inputs that may be read in parts: the parts of one, each with all of the others, make up the result
+     * @param givesKeys whether its output rows are pairs with their shuffle key, so that the output is partitioned by
+     *     key
+     * @param scattersNullKeys whether rows with a null key may be in any output partition
+     * @param orderDependsOnMemory whether its row order changes when memory is short
+     * @param splittable inputs that may be read in parts: the parts of one, each with all of the others, make up the
+     *     result
      */
     record Traits(boolean givesKeys, boolean scattersNullKeys, boolean orderDependsOnMemory, Set<Integer> splittable) {
 
@@ -62,7 +64,7 @@ public sealed interface ReduceOperator extends Serializable {
         }
     }
 
-    /** The values as they come, in map order; keys are not looked at. */
+    /** Emits the values in map order; keys are ignored. */
     record Rows(boolean isPartial) implements ReduceOperator {
 
         /** Creates the operator for whole records. */
@@ -91,10 +93,10 @@ public sealed interface ReduceOperator extends Serializable {
         }
     }
 
-    /** Keys and values as they come, as pairs, in map order. */
+    /** Emits keys and values as pairs, in map order. */
     record Pairs(boolean isPartial) implements ReduceOperator {
 
-        /** Of whole records. */
+        /** Creates the operator for whole records. */
         public Pairs() {
             this(false);
         }
@@ -129,7 +131,7 @@ public sealed interface ReduceOperator extends Serializable {
             Combiner<Object, Object> combiner, @Nullable StateSplitter splitter, boolean isPartial)
             implements ReduceOperator {
 
-        /** Of whole records. */
+        /** Creates the operator for whole records. */
         public Aggregate(Combiner<Object, Object> combiner, @Nullable StateSplitter splitter) {
             this(combiner, splitter, false);
         }
@@ -168,7 +170,7 @@ public sealed interface ReduceOperator extends Serializable {
     /**
      * One pair per key, with an iterable of its values, which may be larger than memory.
      *
-     * @param order of the values; null for the one in which they come
+     * @param order of the values; null for arrival order
      * @param field a pure function, if the order is the natural one of its results with nulls first; otherwise null
      */
     record Group(
@@ -177,7 +179,7 @@ public sealed interface ReduceOperator extends Serializable {
             boolean isPartial)
             implements ReduceOperator {
 
-        /** Of whole records. */
+        /** Creates the operator for whole records. */
         public Group(@Nullable SerializableComparator<Object> order) {
             this(order, null, false);
         }
@@ -187,7 +189,7 @@ public sealed interface ReduceOperator extends Serializable {
             return new Group(order, field, true);
         }
 
-        /** Values as they come. */
+        /** Creates a grouping with values in arrival order. */
         public Group() {
             this(null);
         }
@@ -214,19 +216,19 @@ public sealed interface ReduceOperator extends Serializable {
     }
 
     /**
-     * The values in an order of their keys: a {@link KeyOrder}, or the serializable comparator of a user.
+     * Sorts the values by key, with a {@link KeyOrder} or a user's serializable comparator.
      *
-     * @param isInParts whether the rows of a reducer may be read in parts of which each has an order of its own: equal keys are to
-     *     lie together, and it does not matter in how many places
+     * @param isInParts whether a reducer's rows may be read in separately sorted parts: equal keys must be adjacent,
+     *     but may form any number of runs
      */
     record Sort(boolean isInParts, Comparator<Object> order, boolean isPartial) implements ReduceOperator {
 
-        /** An order of all rows. */
+        /** Creates a sort of all rows. */
         public Sort() {
             this(false);
         }
 
-        /** Of whole records. */
+        /** Creates the operator for whole records. */
         public Sort(boolean isInParts) {
             this(isInParts, KeyOrder.ASCENDING, false);
         }
@@ -298,10 +300,10 @@ public sealed interface ReduceOperator extends Serializable {
         }
     }
 
-    /** Two sides joined: pairs of a key and a pair of values, or of a key and a left value, as the type says. */
+    /** Joins two sides. Emits each key with a pair of values or with a left value, depending on the join type. */
     record Join(JoinType type, boolean isPartial) implements AnyJoin {
 
-        /** Of whole records. */
+        /** Creates the operator for whole records. */
         public Join(JoinType type) {
             this(type, false);
         }
@@ -320,10 +322,10 @@ public sealed interface ReduceOperator extends Serializable {
         public Traits traits() {
             Set<Integer> splittable = new TreeSet<>();
             if (!type.keepsRight()) {
-                splittable.add(0); // a left row meets all right rows of its key in its one part
+                splittable.add(0); // a left row matches all right rows of its key within its part
             }
             if (type.givesPairs() && !type.keepsLeft()) {
-                splittable.add(1); // a right row, likewise; and no left row is given by itself
+                splittable.add(1); // likewise for a right row; and no left row is emitted alone
             }
             boolean scattersNullKeys = !type.matchesNull() && (type.keepsLeft() || type.keepsRight());
             return new Traits(true, scattersNullKeys, true, splittable);
@@ -338,7 +340,7 @@ public sealed interface ReduceOperator extends Serializable {
     /** One pair per key, with its values on every side as a {@link io.evenkeel.record.Groups}. */
     record Cogroup(int sides, boolean isPartial) implements ReduceOperator {
 
-        /** One of whole rows. */
+        /** Creates the operator for whole records. */
         public Cogroup(int sides) {
             this(sides, false);
         }
@@ -348,7 +350,7 @@ public sealed interface ReduceOperator extends Serializable {
             return new Cogroup(sides, true);
         }
 
-        /** Refuses numbers of sides there are no rows for. */
+        /** Rejects a number of sides for which there is no row type. */
         public Cogroup {
             if (sides < 2 || sides > 4) {
                 throw new IllegalArgumentException("a cogroup has 2 to 4 sides: " + sides);
@@ -377,9 +379,9 @@ public sealed interface ReduceOperator extends Serializable {
     }
 
     /**
-     * The hashes of the keys that one side of a join has, in arrays of some at a time; the join reads the same shuffle later.
+     * Emits the key hashes of one side of a join, batched in arrays; the join reads the same shuffle later.
      *
-     * @param side 0 for the left one
+     * @param side 0 for the left side
      */
     record KeyHashes(JoinType type, int side) implements ReduceOperator {
         @Override

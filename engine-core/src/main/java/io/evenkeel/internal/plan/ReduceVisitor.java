@@ -1,9 +1,9 @@
 package io.evenkeel.internal.plan;
 
 /**
- * What is done with a {@link ReduceOperator}, for each kind there is.
+ * A visitor with one method per kind of {@link ReduceOperator}.
  *
- * @param <R> what comes of it
+ * @param <R> the result type
  */
 public interface ReduceVisitor<R> {
 

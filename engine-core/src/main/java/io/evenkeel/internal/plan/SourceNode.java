@@ -7,7 +7,7 @@ import io.evenkeel.record.Schema;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows from outside. */
+/** A node that reads rows from an external source. */
 public final class SourceNode extends PlanNode {
 
     private final RowSource<?> source;
@@ -27,9 +27,9 @@ public final class SourceNode extends PlanNode {
     }
 
     /**
-     * Rows that were written down on their way.
+     * Creates a node for materialized intermediate rows.
      *
-     * @param positions those of the sources that they were first read from
+     * @param positions those of the sources that they were originally read from
      */
     public SourceNode(NodeId id, CallSite callSite, RowSource<?> source, List<SourcePosition> positions) {
         this(id, callSite, source, positions, Optional.empty());
@@ -53,7 +53,7 @@ public final class SourceNode extends PlanNode {
         this.schemas = schemas;
     }
 
-    /** What moves on with an output of these rows. */
+    /** Returns the source positions that advance when an output of these rows is committed. */
     public List<SourcePosition> positions() {
         return positions;
     }

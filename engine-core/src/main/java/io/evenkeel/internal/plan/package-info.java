@@ -1,4 +1,4 @@
-/** What a job is, as data: nodes with their functions, determinism and call sites, which a runner folds over. */
+/** The logical plan of a job: nodes with their functions, determinism and call sites, which a runner folds over. */
 @NullMarked
 package io.evenkeel.internal.plan;
 

@@ -90,8 +90,8 @@ public final class ColumnTypes {
     }
 
     /**
-     * Returns the {@link #common} type, but gives one to decimals and doubles too, at any depth: a double if that keeps the
-     * digits of the decimals, and otherwise a decimal of any scale, which holds every finite double.
+     * Returns the {@link #common} type, but finds one for decimals and doubles too, at any depth: a double if that
+     * keeps the digits of the decimals, and otherwise a decimal of any scale, which holds every finite double.
      */
     static Optional<ColumnType> commonOfSamples(ColumnType one, ColumnType other) {
         return common(one, other, true);

@@ -1,13 +1,13 @@
 package io.evenkeel.internal.record;
 
 /**
- * A value that is valid only while its task stands at it, such as the values of a large group.
+ * A value that is valid only while it is the task's current row, such as the values of a large group.
  *
- * <p>A class and not an interface, as each row is asked whether it is one: before a JVM says no to that, it looks through all
- * interfaces that the row's class has.
+ * <p>A class rather than an interface, because every row is tested for it: a negative interface check makes the JVM
+ * scan all interfaces of the row's class.
  */
 public abstract class Detachable {
 
-    /** A lasting copy, which must fit into memory. */
+    /** Returns a copy that stays valid; it must fit into memory. */
     public abstract Object detached();
 }

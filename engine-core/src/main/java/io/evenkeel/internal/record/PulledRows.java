@@ -5,9 +5,9 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows as an iterator, pulled one by one. What reading throws comes out of {@code hasNext} as it is, also where it is a
- * checked exception: user code between the iterator and the task need not know of it. Confined to the task's thread; does
- * not close the rows.
+ * Rows as an iterator, pulled one by one. {@code hasNext} rethrows read failures unwrapped, even checked exceptions:
+ * user code between the iterator and the task need not know of it. Confined to the task's thread; does not close the
+ * rows.
  */
 public final class PulledRows<T> implements Iterator<T> {
 

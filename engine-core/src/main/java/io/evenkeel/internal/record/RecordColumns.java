@@ -15,9 +15,9 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which columns the properties of a row class stand for, in every format. A component has the name that {@link ColumnName}
- * gives it, else its own. The column of exactly that name is meant; where there is none, the one that differs from it only in
- * case, blanks and punctuation. Where two components differ only in these, they are found by their exact names. Immutable.
+ * Maps the properties of a row class to columns, in every format. A component is named by its {@link ColumnName}, or
+ * else by its own name. It matches the column with exactly that name or, failing that, the one that differs only in
+ * case, blanks and punctuation. Two components that differ only in these match by exact name only. Immutable.
  */
 public final class RecordColumns {
 
@@ -70,37 +70,37 @@ public final class RecordColumns {
     }
 
     /**
-     * Those of a row class.
+     * Returns the mapping of a row class.
      *
-     * @throws EngineException if two components stand for the same column
+     * @throws EngineException if two components map to the same column
      */
     public static RecordColumns of(Class<?> type) {
         return of(RowClass.of(type));
     }
 
-    /** The same for a class that is already described. */
+    /** Returns the mapping of a class that is already described. */
     public static RecordColumns of(RowClass rows) {
         return new RecordColumns(rows);
     }
 
-    /** The names of the columns that records are written to, in the order of the components. */
+    /** Returns the names of the columns that records are written to, in component order. */
     public List<String> names() {
         return names;
     }
 
-    /** The component that has exactly the name of a column. */
+    /** Returns the component whose name equals the column's exactly. */
     public OptionalInt exactly(String column) {
         Integer place = exact.get(column);
         return place == null ? OptionalInt.empty() : OptionalInt.of(place);
     }
 
-    /** The component that a column is read into, unless a column with a closer name exists. */
+    /** Returns the component that a column is read into, unless a column with a closer name exists. */
     public OptionalInt componentOf(String column) {
         OptionalInt exactly = exactly(column);
         return exactly.isPresent() ? exactly : loosely(column);
     }
 
-    /** The column that a name stands for: the one of that name, else the one that the name's component is read from. */
+    /** Returns the column with this name, or else the one that the component with this name is read from. */
     public Optional<String> resolve(String name, List<String> columns) {
         if (columns.contains(name)) {
             return Optional.of(name);
@@ -110,18 +110,18 @@ public final class RecordColumns {
         return place < 0 ? Optional.empty() : Optional.of(columns.get(place));
     }
 
-    /** The one component whose name differs from that of a column in case, blanks and punctuation, but not in more. */
+    /** Returns the only component whose name differs from the column's in just case, blanks and punctuation. */
     public OptionalInt loosely(String column) {
         int place = exact.containsKey(column) ? SEVERAL : alike().getOrDefault(key(column), SEVERAL);
         return place == SEVERAL ? OptionalInt.empty() : OptionalInt.of(place);
     }
 
     /**
-     * The places of the components' columns. Of columns of one name the first counts.
+     * Returns the column index of each component. Of columns with the same name, the first is used.
      *
-     * @param columns the names of those that there are
-     * @throws IllegalArgumentException if there is none for a component, or more than one; it says {@code no column …} or
-     *     {@code several columns …}, so that who calls puts before it what has the columns
+     * @param columns the names of the available columns
+     * @throws IllegalArgumentException if a component has no column, or more than one; the message starts with
+     *     {@code no column …} or {@code several columns …}, so that the caller can prefix the owner of the columns
      */
     public int[] find(List<String> columns) {
         int[] found = findPresent(columns);
@@ -133,7 +133,7 @@ public final class RecordColumns {
         return found;
     }
 
-    /** What is wrong where a component has no column. */
+    /** Returns the error message for a component without a column. */
     public String missing(int place, List<String> columns) {
         return "no column '" + names.get(place) + "' for the " + properties.get(place) + "; its columns are "
                 + shown(columns) + "; " + advice();
@@ -172,30 +172,30 @@ public final class RecordColumns {
         return near;
     }
 
-    /** What is wrong where several columns may be a component's. */
+    /** Returns the error message for a component that matches several columns. */
     public String several(int place, List<String> candidates) {
         return "several columns that may be the " + properties.get(place) + ": '" + String.join("', '", candidates)
                 + "'; " + advice();
     }
 
-    /** What helps where a column is not found. */
+    /** Returns the advice for a column that is not found. */
     public static String advice() {
         return "choose one with @ColumnName(\"…\") on the component";
     }
 
-    /** What helps where a primitive property has no value. */
+    /** Returns the advice for a primitive property without a value. */
     public static String boxedTypeAdvice(Class<?> primitive) {
         return BOXED_TYPE_ADVICE
                 + MethodType.methodType(primitive).wrap().returnType().getSimpleName() + " instead of " + primitive;
     }
 
-    /** Names for messages. */
+    /** Formats names for messages. */
     public static String shown(List<String> columns) {
         return String.join(", ", columns.subList(0, Math.min(SHOWN, columns.size())))
                 + (columns.size() > SHOWN ? ", …" : "");
     }
 
-    /** The letters and digits of a name, in one case. */
+    /** Returns the letters and digits of a name, case-folded. */
     public static String key(String name) {
         String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
         return composed.codePoints()

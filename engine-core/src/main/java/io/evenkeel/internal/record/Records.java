@@ -4,30 +4,30 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 
 /**
- * The rows of one partition, once: pushed (the fast path of every task) or pulled (what {@code zip}, {@code take} and
- * iterators need), in any mix.
+ * The rows of one partition, readable once: pushed (the fast path of every task) or pulled (for {@code zip},
+ * {@code take} and iterators), in any mix.
  *
- * <p>Contract, held by {@code RecordsContract} for every operator: pushing and pulling give the same rows in the same
- * order, also when a caller changes between them; a row at which the sink said "enough" counts as given and the next
- * call goes on behind it; rows that are skipped are missing and nothing else; pulling one row out of an endless source
- * returns; after the end every call gives nothing.
+ * <p>Contract, checked by {@code RecordsContract} for every operator: pushing and pulling yield the same rows in the
+ * same order, even if the caller switches between them; the row at which the sink asked to stop counts as consumed, and
+ * the next call resumes after it; skipping omits only the skipped rows; pulling one row from an infinite source
+ * returns; after the end no call yields a row.
  *
- * <p>Confined to the task's thread. Whoever opened a {@code Records} closes it; closing twice is allowed, closing early
- * frees everything the rest would have needed.
+ * <p>Confined to the task's thread. The code that opens a {@code Records} closes it. Closing is idempotent, and closing
+ * early frees everything that the remaining rows would have needed.
  */
 public interface Records<T> extends AutoCloseable {
 
     /**
-     * Gives the sink the next row, if there is one. What the sink answers has no meaning here.
+     * Passes the next row, if any, to the sink. The sink's return value is ignored.
      *
-     * @return false at the end, when nothing was given
+     * @return false at the end, when no row was passed
      */
     boolean tryAdvance(Sink<? super T> sink) throws Exception;
 
     /**
-     * Gives the sink row after row, to the end or until it says "enough".
+     * Pushes rows to the sink until they end or the sink asks to stop.
      *
-     * @return false if the sink said "enough", true if the rows came to their end
+     * @return false if the sink asked to stop, true if the rows ended
      */
     boolean forEachRemaining(Sink<? super T> sink) throws Exception;
 
@@ -43,10 +43,10 @@ public interface Records<T> extends AutoCloseable {
     }
 
     /**
-     * Passes over rows, which need not be made for that.
+     * Skips rows, possibly without materializing them.
      *
-     * @param most how many, not negative
-     * @return how many there were; fewer only at the end
+     * @param most the number of rows to skip, not negative
+     * @return the number of rows skipped; fewer only at the end
      */
     default long skip(long most) throws Exception {
         long[] skipped = {0};
@@ -57,8 +57,8 @@ public interface Records<T> extends AutoCloseable {
     }
 
     /**
-     * Where in what the partition reads the row ends that was given last, counted so that it is the same however the whole is
-     * cut; -1 where that is not known, and rows are numbered as they come.
+     * Returns the input position at which the last emitted row ends, independent of how the input is split; -1 if
+     * unknown, in which case rows are numbered in arrival order.
      */
     default long place() {
         return -1;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.record;
 
 /**
- * Where rows are pushed.
+ * A consumer of pushed rows.
  *
  * <p>Confined to the task's thread.
  */
@@ -9,9 +9,9 @@ package io.evenkeel.internal.record;
 public interface Sink<T> {
 
     /**
-     * Takes one row.
+     * Consumes one row.
      *
-     * @return true to be given more, false for "enough": this row is taken, and no further one is pushed
+     * @return true to receive more; false to stop, in which case this row still counts as consumed
      */
     boolean accept(T row) throws Exception;
 }

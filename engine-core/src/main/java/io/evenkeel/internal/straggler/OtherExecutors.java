@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an executor knows of the idle slots of the others. It asks only while one of its tasks looks like a straggler, and
- * never waits for the answer, so the numbers are hints: the owner of a slot decides.
+ * An executor's view of the idle slots of the other executors. It asks only while one of its tasks looks like a
+ * straggler, and never waits for the answer, so the numbers are hints: the owner of a slot decides.
  *
  * <p>Thread-safe: one lock.
  */
@@ -17,7 +17,7 @@ public final class OtherExecutors {
 
     private static final long REFRESH_NANOS = 50_000_000;
 
-    /** An older answer says nothing about the present. */
+    /** An older response is stale. */
     private static final long MAX_AGE_NANOS = 10 * REFRESH_NANOS;
 
     private final RemoteSlots remote;

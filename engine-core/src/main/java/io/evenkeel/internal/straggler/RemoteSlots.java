@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** How an executor reaches the idle slots of the other executors. Thread-safe. */
+/** An executor's access to the idle slots of the other executors. Thread-safe. */
 public interface RemoteSlots {
 
     /** For an executor that is alone, or cannot reach the others. */

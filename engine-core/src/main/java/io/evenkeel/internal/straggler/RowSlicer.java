@@ -65,7 +65,7 @@ public final class RowSlicer implements SubtaskPool.Input<InputSlice> {
         return refused;
     }
 
-    /** Returns whether all rows are immutable, so that a copy cannot be told from its original. */
+    /** Returns whether all rows are immutable, so that a copy is indistinguishable from its original. */
     public static boolean areImmutable(List<?> rows) {
         return rows.stream().allMatch(row -> isImmutable(row, 0));
     }

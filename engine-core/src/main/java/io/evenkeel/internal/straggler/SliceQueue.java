@@ -39,8 +39,8 @@ final class SliceQueue<S> {
     private final Deque<Entry<S>> unclaimed = new ArrayDeque<>();
 
     /**
-     * @param maxBytes a slice with so much buffered output takes no more
-     * @param maxTotalBytes if all slices and their outputs have so much, only the first slice takes more
+     * @param maxBytes a slice with this much buffered output accepts no more
+     * @param maxTotalBytes once all slices and their outputs reach this size, only the first slice accepts more
      */
     SliceQueue(long maxBytes, long maxTotalBytes) {
         this.maxTotalBytes = maxTotalBytes;
@@ -52,7 +52,7 @@ final class SliceQueue<S> {
         return totalBytes >= maxTotalBytes && !open.isEmpty();
     }
 
-    /** Adds a slice that itself holds so many bytes. */
+    /** Adds a slice that itself holds this many bytes. */
     void add(S slice, long bytes) {
         Entry<S> entry = new Entry<>(slice, bytes);
         totalBytes += bytes;

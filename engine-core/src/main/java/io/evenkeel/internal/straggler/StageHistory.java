@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the latest tasks of one stage cost on one executor. Thread-safe: one lock. */
+/** The cost of the latest tasks of one stage on one executor. Thread-safe: one lock. */
 public final class StageHistory {
 
     private static final int MAX_SAMPLES = 63;

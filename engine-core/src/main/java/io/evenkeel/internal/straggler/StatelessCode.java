@@ -64,7 +64,7 @@ public final class StatelessCode {
         return function == null || acceptsAll(List.of(function), true);
     }
 
-    /** Returns whether a combiner is null, or gives exactly the same result however its input is divided. */
+    /** Returns whether a combiner is null, or produces exactly the same result however its input is divided. */
     public boolean acceptsCombiner(@Nullable Combiner<?, ?> combiner) {
         if (combiner instanceof PartsCombiner<?> several) {
             return several.parts().stream()

@@ -5,10 +5,10 @@ import io.evenkeel.internal.config.Setting;
 import java.time.Duration;
 
 /**
- * When running tasks are split. Immutable.
+ * The settings for splitting running tasks. Immutable.
  *
  * @param trustsFunctions whether functions count as stateless without a proof
- * @param forcedRows for tests: every task is split, into slices of at most so many rows; 0 for the normal rules
+ * @param forcedRows for tests: every task is split, into slices of at most this many rows; 0 for the normal rules
  */
 public record StragglerSettings(
         boolean isEnabled, boolean trustsFunctions, double factor, long minRemainingNanos, int forcedRows) {

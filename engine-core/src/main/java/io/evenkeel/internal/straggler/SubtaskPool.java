@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubtaskPool<S> implements AutoCloseable {
 
-    /** How often a waiting task looks for idle slots and for its cancellation, and how long a thread waits for a slice. */
+    /** How often a waiting task checks for idle slots and cancellation, and how long a thread waits for a slice. */
     private static final long PATIENCE_MILLIS = 10;
 
-    /** Slices that are finished may wait for a slower one before them, up to so many for each thread. */
+    /** The maximum number of finished slices per thread that may wait for a slower predecessor. */
     private static final int SLICES_PER_THREAD = 4;
 
     /** Detaches slices from the task's input. */
@@ -37,7 +37,7 @@ public final class SubtaskPool<S> implements AutoCloseable {
         S next() throws Exception;
     }
 
-    /** Takes the output of one slice. */
+    /** Receives the output of one slice. */
     @FunctionalInterface
     public interface Output {
 
@@ -65,11 +65,11 @@ public final class SubtaskPool<S> implements AutoCloseable {
     }
 
     /**
-     * What a pool may use. Each thread may hold one further output.
+     * The resource limits of a pool. Each thread may hold one further output.
      *
      * @param sliceBytes the buffered output of each slice
      * @param totalBytes all slices and their buffered output, which only the first slice may exceed
-     * @param bytesOf what a slice itself holds
+     * @param bytesOf returns the size of a slice itself
      */
     public record Limits<S>(int threads, long sliceBytes, long totalBytes, ToLongFunction<S> bytesOf) {}
 

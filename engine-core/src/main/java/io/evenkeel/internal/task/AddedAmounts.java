@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an attempt added to accumulators, on its way from another process to the driver. Stateless. */
+/** Encodes an attempt's accumulator updates for transfer from another process to the driver. Stateless. */
 public final class AddedAmounts {
 
     private AddedAmounts() {}
 
-    /** As bytes: the amounts may be the program's own objects. */
+    /** Returns the updates as bytes, since they may be user objects. */
     @SuppressWarnings("NonApiType") // it is sent
     public static HashMap<AccumulatorId, EncodedRows> encode(Map<AccumulatorId, Object> added, CodecRegistry codecs) {
         HashMap<AccumulatorId, EncodedRows> encoded = new HashMap<>();

@@ -6,12 +6,12 @@ import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.straggler.RemoteSlots;
 
 /**
- * What joins an executor to the driver and to other executors. Immutable.
+ * An executor's connections to the driver and to other executors. Immutable.
  *
  * @param chunks where its tasks read shuffles
- * @param blocks reaches what others keep of persisted datasets
- * @param broadcasts where it fetches values that are broadcast
- * @param commits decides who may publish
+ * @param blocks accesses blocks cached on other executors
+ * @param broadcasts where it fetches broadcast values
+ * @param commits decides which attempt may commit
  * @param slots the slots of other executors, which its stragglers may use
  */
 public record ExecutorLinks(

@@ -25,22 +25,22 @@ import io.evenkeel.internal.straggler.StragglerSettings;
 import java.io.IOException;
 
 /**
- * What the tasks of one executor share. Thread-safe, as its parts are.
+ * The services that the tasks of one executor share. Thread-safe, as its parts are.
  *
  * @param executor its name
  * @param loader finds the application's classes
- * @param combineBytes how much of its memory a map task may take to combine rows; the rest is the writer's
- * @param blocks keeps partitions of persisted datasets
+ * @param combineBytes how much of its memory a map task may use to combine rows; the rest is the writer's
+ * @param blocks stores partitions of persisted datasets
  * @param broadcasts its copies of broadcast values
- * @param leaksFail whether a task that ends with memory still held has failed, instead of a warning
- * @param sketches how map tasks look for hot keys
- * @param programs those that ended tasks have left
+ * @param leaksFail whether a task that ends with memory still held fails, instead of logging a warning
+ * @param sketches how map tasks detect hot keys
+ * @param programs the reusable programs of finished tasks
  * @param shortages where its heap ran out
  * @param groups the files that its map tasks share
  * @param raw how much its map tasks leave uncompressed
  * @param writers chooses the writer of an exchange
  * @param chunks where its tasks read shuffles
- * @param commits decides who may publish
+ * @param commits decides which attempt may commit
  * @param load its idle slots, which stragglers may use
  */
 public record ExecutorServices(
@@ -68,13 +68,13 @@ public record ExecutorServices(
         ExecutorLoad load) {
 
     /**
-     * Starts an executor: makes its memory, its directories and what it keeps.
+     * Starts an executor: creates its memory manager, directories and block store.
      *
      * @param executor its name, which its directories carry
      * @param loader finds the application's classes
      * @param writers chooses the writer of an exchange
-     * @param files the door to its files
-     * @param taskFiles the same for what tasks exchange and spill
+     * @param files provides access to its files
+     * @param taskFiles provides access to shuffle and spill files
      * @throws EngineException with {@link ErrorCode#DISK_FAILED} if no local directory works
      */
     public static ExecutorServices start(

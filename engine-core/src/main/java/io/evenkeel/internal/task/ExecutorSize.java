@@ -7,11 +7,11 @@ import io.evenkeel.config.ByteSize;
  *
  * @param executors at least 1
  * @param slots how many tasks each runs at a time, at least 1
- * @param heap the part of the heap that each may reckon with
+ * @param heap the part of the heap that each may use
  */
 public record ExecutorSize(int executors, int slots, ByteSize heap) {
 
-    /** Refuses executors without slots. */
+    /** Rejects executors without slots. */
     public ExecutorSize {
         if (executors < 1 || slots < 1) {
             throw new IllegalArgumentException(
@@ -19,7 +19,7 @@ public record ExecutorSize(int executors, int slots, ByteSize heap) {
         }
     }
 
-    /** One executor that has this JVM's heap to itself. */
+    /** Returns the size of a single executor that has this JVM's heap to itself. */
     public static ExecutorSize single(int slots) {
         return new ExecutorSize(1, slots, new ByteSize(Runtime.getRuntime().maxMemory()));
     }

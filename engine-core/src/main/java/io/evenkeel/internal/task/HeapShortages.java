@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where the heap of this JVM ran out: the JVM says it for the first few times only, and then an error comes without its calls.
+ * Remembers where this JVM ran out of heap, because the JVM includes a stack trace only in the first few errors.
  * Thread-safe: one lock.
  */
 public final class HeapShortages {
@@ -20,7 +20,7 @@ public final class HeapShortages {
         }
     });
 
-    /** The function of a stage that needed too much, now or the last time that it was known; empty if it never was. */
+    /** Returns the function in which a stage ran out of heap, now or when last known; empty if never known. */
     String function(StageId stage, StackTraceElement[] calls) {
         if (calls.length > 0) {
             functions.put(stage, RunningFunction.of(calls));

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Java serialisation of what carries the user's functions, read back under the application's class loader. Only bytes
- * that this process or an authenticated driver wrote are read. Stateless.
+ * Java serialisation of objects that carry the user's functions, read back under the application's class loader. Only
+ * bytes that this process or an authenticated driver wrote are read. Stateless.
  */
 public final class JavaBytes {
 
@@ -36,7 +36,7 @@ public final class JavaBytes {
         return write(value, accumulator -> {});
     }
 
-    /** The same; tells of the accumulators that the object holds. */
+    /** Writes an object, and reports the accumulators that it references. */
     public static byte[] write(Object value, Consumer<Accumulator> accumulators) {
         return writeWatching(value, part -> {
             if (part instanceof Accumulator accumulator) {
@@ -65,9 +65,9 @@ public final class JavaBytes {
     }
 
     /**
-     * The same.
+     * Reads an object and reports its parts.
      *
-     * @param parts is told of each object that is read on the way, once, when all that it holds has been read
+     * @param parts receives each deserialized object once, after everything that it references has been read
      */
     static Object read(byte[] bytes, ClassLoader loader, Consumer<Object> parts) {
         try (ObjectInputStream in = new LoaderStream(new ByteArrayInputStream(bytes), loader, parts)) {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class LastRow {
 
     /**
-     * Whether there was a failure. It is asked, though a first failure always finds no: the compiler leaves out what is behind a
-     * question that was never asked, and so a row that only a failure would keep need not become an object.
+     * Whether a failure has occurred. It is tested although it is always false at the first failure: the JIT omits the
+     * code after a test that never ran, so a row that only a failure would retain need not be allocated.
      */
     private boolean isKnown;
 
@@ -56,12 +56,12 @@ final class LastRow {
         return new Watched(rows, false, new Counter());
     }
 
-    /** The same for rows of which some columns may be empty since nobody looks at them. */
+    /** Watches rows in which unused columns may have been pruned. */
     Records<Object> watchPartial(Records<Object> rows) {
         return new Watched(rows, true, input);
     }
 
-    /** How the input rows were processed so far. */
+    /** Returns how the input rows were processed so far. */
     RowCounts counts() {
         return new RowCounts(
                 input.vectorized + cached.vectorized,
@@ -69,7 +69,7 @@ final class LastRow {
                 cached.vectorized + cached.rowWise);
     }
 
-    /** The row as text, cut where it is long; null if there was none. */
+    /** Returns the row as a string, truncated if long; null if there was none. */
     @Nullable
     String text() {
         Object last = row;
@@ -170,7 +170,7 @@ final class LastRow {
         }
     }
 
-    /** The same where rows may come in columns. */
+    /** The watching sink for rows that may arrive in column batches. */
     private final class WatchedColumns implements ColumnSink {
 
         private final ColumnSink sink;

@@ -8,11 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A stage's program as a task has read it, with copies of its own of all that the functions hold.
+ * A stage's program as deserialized by a task, with private copies of everything that its functions capture.
  *
- * <p>It can serve another task after this one if no function can tell: if all it is made of are records, enums, lambdas and
- * values that never change, beside accumulators that start again. What a function changes of the objects it holds is for its
- * own task only.
+ * <p>A later task can reuse it if no function can observe that: if it consists only of records, enums, lambdas,
+ * immutable values and resettable accumulators. A function's changes to captured objects stay within its task.
  */
 final class OpenedProgram {
 
@@ -57,22 +56,25 @@ final class OpenedProgram {
         return program;
     }
 
-    /** The copies that the program's functions add to. */
+    /** Returns the accumulator copies that the program's functions add to. */
     List<Accumulator> accumulators() {
         return accumulators;
     }
 
-    /** Whether it was read from this very array. */
+    /** Returns whether it was deserialized from this same array instance. */
     boolean isOf(byte[] other) {
         return bytes == other;
     }
 
-    /** Whether another task may have it. Each lambda is read with one array, that of what it holds; any other can change. */
+    /**
+     * Returns whether another task may reuse it. Each lambda is deserialized with one array, for its captured values;
+     * any other array is mutable state.
+     */
     boolean isReusable() {
         return !hasState && arrays == lambdas;
     }
 
-    /** Makes it as if it had just been read; false if that can't be. */
+    /** Resets it to its freshly deserialized state; returns false if that is impossible. */
     boolean startAgain() {
         for (Accumulator accumulator : accumulators) {
             if (!accumulator.startAgain()) {

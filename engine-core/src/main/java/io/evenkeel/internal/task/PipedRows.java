@@ -12,13 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with operators on them. A row goes through operators by calls within calls, which a compiler makes one loop of; where
- * there are so many that the stack would not hold them, they are cut into links, and a loop takes each row from link to link.
- * Confined to the task's thread.
+ * A pipeline of operators over rows. Rows pass through operators by nested calls, which the JIT compiles into one loop.
+ * A pipeline too deep for the stack is split into links, and a loop moves each row from link to link. Confined to the
+ * task's thread.
  */
 final class PipedRows {
 
-    /** How many operators a row goes through by calls. */
+    /** The maximum number of operators that a row passes through by nested calls. */
     static final int MOST_CALLS = 100;
 
     private final LastRow lastRow;
@@ -27,16 +27,16 @@ final class PipedRows {
     /** The links so far, if there is more than one. */
     private @Nullable LinkedRows links;
 
-    /** How many operators that work row by row are on top of each other. */
+    /** The current nesting depth of row-by-row operators. */
     private int calls;
 
-    /** Takes the rows over, which are closed with what comes of them. */
+    /** Takes ownership of the rows, which are closed with the pipeline's output. */
     PipedRows(Records<Object> rows, LastRow lastRow) {
         this.rows = rows;
         this.lastRow = lastRow;
     }
 
-    /** Puts an operator on the rows; if that fails, they are closed. */
+    /** Appends an operator; closes the rows if that fails. */
     void put(Operator<Object, Object> operator, TaskContext context) throws Exception {
         try {
             if (!operator.isRowByRow()) {
@@ -56,7 +56,7 @@ final class PipedRows {
         }
     }
 
-    /** Creates rows from other rows, and takes those over. */
+    /** Wraps input rows and takes ownership of them. */
     interface Wrapper {
         Records<Object> around(Records<Object> input) throws Exception;
     }
@@ -71,21 +71,21 @@ final class PipedRows {
         }
     }
 
-    /** The rows as they come out of the last operator. */
+    /** Returns the output of the last operator. */
     Records<Object> rows() {
         return links == null ? rows : links.endingWith(rows);
     }
 
-    /** Links of a chain, each of which reads what the one before gives, a row at a time. */
+    /** A chain of links, each of which reads the output of the previous one, a row at a time. */
     private static final class LinkedRows implements Records<Object> {
 
         private final List<Records<Object>> links = new ArrayList<>();
         private final List<Joint> joints = new ArrayList<>();
 
-        /** The link that may have more rows; all behind it have none left of what they were given. */
+        /** The link that may have more rows; all downstream links have consumed their input. */
         private int at;
 
-        /** Ends a link; gives the rows that the next one begins with. */
+        /** Ends a link and returns the input of the next one. */
         Records<Object> cut(Records<Object> link) {
             links.add(link);
             Joint joint = new Joint();
@@ -122,7 +122,9 @@ final class PipedRows {
             return true;
         }
 
-        /** Brings the next row to the last link, if there is one that is not there. */
+        /**
+         * Advances the next row to the last link, unless one is already there. Returns false at the end of the input.
+         */
         private boolean toLastLink() throws Exception {
             while (at < joints.size()) {
                 if (links.get(at).tryAdvance(joints.get(at))) {
@@ -146,7 +148,7 @@ final class PipedRows {
         }
     }
 
-    /** Where a link hands a row to the next, which sees rows that end, and go on when there is another. */
+    /** A one-row buffer between two links. Its reader sees the end of input, and resumes when another row arrives. */
     private static final class Joint implements Records<Object>, Sink<Object> {
 
         private @Nullable Object row;

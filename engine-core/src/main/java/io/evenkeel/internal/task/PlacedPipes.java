@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives operators that draw random numbers for rows the row at hand: where the rows come from that are then worked on one by
- * one, up to that operator, something tells which one is on its way. Stateless.
+ * Provides the current row's position to operators that use random numbers per row, by inserting a tracking operator at
+ * the start of the row-by-row chain that leads to them. Stateless.
  */
 final class PlacedPipes {
 
@@ -18,7 +18,7 @@ final class PlacedPipes {
     /** An operator, and the partition it works on. */
     record Pipe(Operator<Object, Object> operator, int partition) {}
 
-    /** The operators with what tells of rows; the one that gets the rows first is the first. */
+    /** Returns the operators, upstream first, with the tracking operators inserted. */
     static List<Pipe> of(List<Pipe> pipes) {
         if (pipes.stream().noneMatch(pipe -> pipe.operator() instanceof DrawingOperator)) {
             return pipes;

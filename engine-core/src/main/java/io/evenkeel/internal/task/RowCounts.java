@@ -15,7 +15,7 @@ public record RowCounts(long vectorized, long rowWise, long cached) implements S
     /** The counts of an attempt that read nothing, or failed. */
     public static final RowCounts NONE = new RowCounts(0, 0, 0);
 
-    /** The event that reports these counts; empty if there were no rows. */
+    /** Returns the event that reports these counts; empty if there were no rows. */
     public Optional<EngineEvent> event(TaskAttemptId task) {
         return vectorized + rowWise == 0
                 ? Optional.empty()

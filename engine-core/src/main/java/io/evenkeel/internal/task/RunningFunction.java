@@ -5,7 +5,7 @@ import java.util.List;
 /** Finds the program's function that a task is in, for messages. Stateless. */
 public final class RunningFunction {
 
-    /** What calls functions lies in the core; of the engine's other packages none is above a function. */
+    /** The engine packages that call user functions; no other engine package is above a user function on the stack. */
     private static final List<String> CALLERS = List.of(
             "io.evenkeel.aggregate.",
             "io.evenkeel.file.",
@@ -19,7 +19,7 @@ public final class RunningFunction {
             "io.evenkeel.internal.sort.",
             "io.evenkeel.internal.task.");
 
-    /** What the JVM makes of a lambda calls the method that the lambda was written as, and has no place of its own. */
+    /** Marks the JVM's generated lambda classes, which only call the lambda's body and have no source location. */
     private static final String LAMBDA = "$$Lambda";
 
     private static final List<String> PLATFORM = List.of("java.", "javax.", "jdk.", "sun.");
@@ -27,9 +27,10 @@ public final class RunningFunction {
     private RunningFunction() {}
 
     /**
-     * Names the function, such as {@code Main.lambda$main$0 (Main.java:12)}, and what it has called where that is not the JDK.
+     * Returns the function's name, such as {@code Main.lambda$main$0 (Main.java:12)}, and its callee unless that is in
+     * the JDK.
      *
-     * @param frames of the task's thread, the latest call first
+     * @param frames the stack of the task's thread, innermost call first
      */
     public static String of(StackTraceElement[] frames) {
         StackTraceElement called = null;

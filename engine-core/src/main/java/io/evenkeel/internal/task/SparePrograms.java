@@ -9,9 +9,9 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Programs that ended tasks of one executor have left, for the next tasks of the same stage: to read one anew takes as long as
- * many a small task. Each serves one task at a time. They are referred to weakly, so what their functions hold is collected as
- * if they were not here.
+ * The programs of one executor's finished tasks, for reuse by later tasks of the same stage: deserializing one takes as
+ * long as many small tasks do. Each serves one task at a time. They are weakly referenced, so this class does not keep
+ * captured objects from being garbage collected.
  *
  * <p>Thread-safe: one lock.
  */
@@ -23,7 +23,7 @@ public final class SparePrograms {
     @GuardedBy("this")
     private final Deque<WeakReference<OpenedProgram>> spares = new ArrayDeque<>();
 
-    /** A program as if it had just been read from these bytes. */
+    /** Returns a program equivalent to one freshly deserialized from these bytes. */
     OpenedProgram open(byte[] bytes, ClassLoader loader, BroadcastLookup broadcasts) {
         OpenedProgram spare = take(bytes);
         return spare != null && spare.startAgain() ? spare : new OpenedProgram(bytes, loader, broadcasts);
@@ -42,7 +42,7 @@ public final class SparePrograms {
         return null;
     }
 
-    /** Takes the program of a task that has ended well, if another may have it. */
+    /** Retains the program of a successful task, if it is reusable. */
     void leave(OpenedProgram program) {
         if (program.isReusable()) {
             synchronized (this) {

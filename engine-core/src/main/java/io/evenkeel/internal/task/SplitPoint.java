@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SplitPoint implements RowPacer.Check {
 
-    /** Rows that pass through the task's thread on their way to or from a subtask must cost so much to be worth it. */
+    /**
+     * Rows that pass through the task's thread on their way to or from a subtask must cost at least this much to be
+     * worth it.
+     */
     private static final long MIN_NANOS_PER_MOVED_ROW = 1_000;
 
-    /** Rows that are encoded on their way to or from another executor must cost so much. */
+    /** Rows that are encoded on their way to or from another executor must cost at least this much. */
     private static final long MIN_NANOS_PER_SENT_ROW = 10_000;
 
     /**
@@ -42,7 +45,7 @@ final class SplitPoint implements RowPacer.Check {
     private final Input input;
     private final StragglerDetector detector;
 
-    /** If positive, the point splits after so many rows, whatever the detector says. */
+    /** If positive, the point splits after this many rows, regardless of the detector. */
     private final int forcedRows;
 
     private @Nullable SubtaskPlan plan;

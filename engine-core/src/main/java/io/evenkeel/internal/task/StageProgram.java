@@ -13,20 +13,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every task of a stage does. Serialised once per stage and opened anew by each task. Immutable.
+ * The program that every task of a stage runs. Serialised once per stage and opened separately by each task. Immutable.
  *
- * @param steps the plan's nodes of the stage, each once and behind those that it reads; the last one gives the stage's rows.
- *     A list and no tree: it can be as long as a plan is deep
+ * @param steps the stage's plan nodes, each once and after its inputs; the last one produces the stage's rows.     A
+ *     list rather than a tree, because plans can be very deep
  */
 public record StageProgram(List<Step> steps, StageOutput output) implements Serializable {
 
-    /** What handing on a row takes of the stack; generous, as it is taken only where it is used. */
+    /** The stack space needed to pass a row on; generous, as stack memory is only committed when used. */
     private static final int BYTES_OF_CALL = 512;
 
-    /** How many times that an iterator of the user's own may take, or a merge. */
+    /** The number of such calls allowed for a user's iterator or a merge. */
     private static final int CALLS_OF_USER_CODE = 8;
 
-    /** Half of what a thread has. */
+    /** Half of a thread's default stack. */
     private static final long ANY_STACK_BYTES = 512 << 10;
 
     private static final long MOST_STACK_BYTES = 1 << 30;
@@ -36,12 +36,12 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
         steps = List.copyOf(steps);
     }
 
-    /** The place that gives a partition of the stage. */
+    /** Returns the place that produces a partition of the stage. */
     Place root(int partition) {
         return new Place(steps.size() - 1, partition);
     }
 
-    /** Everything that is read for a partition of the stage, itself first and each place once. */
+    /** Returns every place that is read for a partition of the stage, once each and the root first. */
     public List<Place> reads(int partition) {
         List<Place> found = new ArrayList<>();
         Set<Place> seen = new HashSet<>();
@@ -64,8 +64,8 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
     }
 
     /**
-     * The partitions that one is put together of which is nothing but others, one after the other: none of them is so itself, so
-     * that what is coalesced again and again is read as if it had been once.
+     * Returns the partitions that a concatenated partition consists of. Nested concatenations are flattened, so that
+     * repeated coalescing is read like a single one.
      */
     List<Place> concatenated(Place whole) {
         List<Place> parts = new ArrayList<>();
@@ -88,7 +88,7 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
         return parts;
     }
 
-    /** The partitions of sources that are read for a partition of the stage. */
+    /** Returns the source partitions that are read for a partition of the stage. */
     List<Place> sources(int partition) {
         List<Place> sources = new ArrayList<>();
         for (Place place : reads(partition)) {
@@ -100,8 +100,8 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
     }
 
     /**
-     * What the sources of one partition need to read it: a single source's split, a list where rows of several partitions
-     * are merged, one element for each of {@link #sources}; null where only shuffles are read.
+     * Returns the splits needed to read one partition: the split of a single source, or a list with one element for
+     * each of {@link #sources} if several partitions are merged; null if only shuffles are read.
      */
     public @Nullable Serializable split(int partition) {
         ArrayList<Serializable> splits = new ArrayList<>();
@@ -113,8 +113,8 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
     }
 
     /**
-     * How much stack it may take to read a partition: operators that see a partition's rows as an iterator call each other, and
-     * so do rows that are kept or merged. 0 for what any thread has.
+     * Returns the stack size that reading a partition may need, or 0 if any thread's stack suffices. Operators that
+     * read a partition through an iterator nest their calls, as do cached and merged rows.
      */
     public long stackBytes() {
         int[] calls = new int[steps.size()];
@@ -136,9 +136,9 @@ public record StageProgram(List<Step> steps, StageOutput output) implements Seri
     }
 
     /**
-     * The same program without the steps that only other partitions need.
+     * Returns this program without the steps that only other partitions need.
      *
-     * @param to the partition behind the last one that it is for
+     * @param to the end of the partition range, exclusive
      */
     public StageProgram part(int from, int to) {
         BitSet kept = new BitSet(steps.size());

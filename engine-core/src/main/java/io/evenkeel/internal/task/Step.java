@@ -17,21 +17,21 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a {@link StageProgram}: what one of the plan's nodes does. Says which steps it reads by their places in the
- * program, so that a step holds no other. Immutable.
+ * The part of a {@link StageProgram} that executes one plan node. It refers to its inputs by their indexes in the
+ * program, so that no step references another. Immutable.
  */
 public sealed interface Step extends Serializable {
 
-    /** The places of the steps that it reads. */
+    /** Returns the indexes of its input steps. */
     List<Integer> inputs();
 
-    /** Which partitions of which steps one of its partitions is made of, in order. */
+    /** Returns the input partitions of one of its partitions, in order. */
     List<Place> reads(int partition);
 
-    /** The same step in a program with other places; an input that is not among the kept ones is left out, if it can be. */
+    /** Returns this step with remapped input indexes; an input that is not retained is omitted if possible. */
     Step moved(IntUnaryOperator places, BitSet kept);
 
-    /** Returns the plan node, for steps at which a task may be told how to read a partition; otherwise null. */
+    /** Returns the plan node, for steps at which a task may override how a partition is read; otherwise null. */
     default @Nullable NodeId node() {
         return null;
     }
@@ -42,7 +42,7 @@ public sealed interface Step extends Serializable {
     /** A partition of a step. */
     record Place(int step, int partition) {
 
-        @Override // as ids do: the JDK's own takes 30 ms to start
+        @Override // hand-written, as in the ids: the JDK's generated one takes 30 ms to bootstrap
         public boolean equals(@Nullable Object other) {
             return other instanceof Place that && step == that.step && partition == that.partition;
         }
@@ -53,7 +53,7 @@ public sealed interface Step extends Serializable {
         }
     }
 
-    /** What is done with a step, for each kind there is. */
+    /** A visitor with one method per kind of step. */
     interface Visitor<R, X extends Exception> {
 
         R source(SourceStep step) throws X;
@@ -98,7 +98,7 @@ public sealed interface Step extends Serializable {
         }
     }
 
-    /** Puts a narrow operator on another step. */
+    /** Applies a narrow operator to another step. */
     record PipeStep(int input, Operator<?, ?> operator) implements Step {
         @Override
         public List<Integer> inputs() {
@@ -122,9 +122,9 @@ public sealed interface Step extends Serializable {
     }
 
     /**
-     * Keeps the rows of another step, or reads them where they are kept.
+     * Caches the rows of another step, or reads them from the cache.
      *
-     * @param dataset names them
+     * @param dataset identifies the cached rows
      * @param isTemporary whether the engine added the cache, and not the program
      */
     record CacheStep(int input, NodeId dataset, StorageLevel level, boolean isTemporary) implements Step {
@@ -156,9 +156,9 @@ public sealed interface Step extends Serializable {
     }
 
     /**
-     * The partitions of several steps, one after the other.
+     * Concatenates the partitions of several steps.
      *
-     * @param first the number that the first partition of each input has here; ascending
+     * @param first the output index of each input's first partition; ascending
      */
     record UnionStep(List<Integer> inputs, List<Integer> first) implements Step {
 
@@ -173,7 +173,7 @@ public sealed interface Step extends Serializable {
             return List.of(at(partition));
         }
 
-        /** What a partition is. */
+        /** Returns the input partition that an output partition maps to. */
         Place at(int partition) {
             int found = Collections.binarySearch(first, partition);
             int input = found >= 0 ? found : -found - 2;
@@ -200,9 +200,9 @@ public sealed interface Step extends Serializable {
     }
 
     /**
-     * Makes rows of partitions of several steps.
+     * Merges partitions of several steps.
      *
-     * @param partitions how many each input has
+     * @param partitions the partition count of each input
      */
     record MergeStep(List<Integer> inputs, List<Integer> partitions, MergeOperator operator, NodeId node)
             implements Step {

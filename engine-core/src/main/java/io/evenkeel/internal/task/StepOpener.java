@@ -33,14 +33,14 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a stage's program on one partition. Operators and unions are gone through by a loop; there are calls within calls only
- * where rows are kept or merged.
+ * Opens a stage's program on one partition. Operators and unions are traversed iteratively; only caches and merges
+ * recurse.
  *
- * <p>Confined to the task's thread. Whoever made it closes it, behind what it has opened.
+ * <p>Confined to the task's thread. The creator closes it, after closing the rows it has opened.
  */
 final class StepOpener implements Closeable {
 
-    /** How often the same partition is computed for what is merged; who asks for it once more gets rows that are kept. */
+    /** How many times a partition is computed as merge input; further requests read buffered rows. */
     private static final int MOST_COMPUTED = 2;
 
     private final TaskRun task;
@@ -55,7 +55,9 @@ final class StepOpener implements Closeable {
     private final Map<Place, Integer> computed = new HashMap<>();
     private final Map<Place, ReplayableRows> kept = new HashMap<>();
 
-    /** @param split what the program's sources need, as {@link StageProgram#split} gives it */
+    /**
+     * @param split the splits of the program's sources, as returned by {@link StageProgram#split}
+     */
     StepOpener(
             TaskRun task,
             ExecutorServices services,
@@ -87,8 +89,8 @@ final class StepOpener implements Closeable {
     }
 
     /**
-     * Opens what is merged. Where several steps are made of one, and again several of each of these, a partition would be
-     * computed as often as ways lead to it, which doubles from merge to merge.
+     * Opens an input of a merge. If several steps read one step, and several read each of those, a partition would be
+     * computed once per path to it, which doubles with every merge.
      */
     private Records<Object> openPart(Place place) throws Exception {
         ReplayableRows rows = kept.get(place);
@@ -113,7 +115,7 @@ final class StepOpener implements Closeable {
                 : () -> openPart(place);
     }
 
-    /** Follows a partition down to where its rows come from. */
+    /** Follows a partition upstream to the origin of its rows. */
     private final class Path implements Step.Visitor<Optional<Records<Object>>, Exception> {
 
         private final List<Place> pipes = new ArrayList<>();
@@ -163,7 +165,7 @@ final class StepOpener implements Closeable {
                     .pipe(found.get(), share, PlacedPipes.of(placed), StepOpener.this::contextOf, endsInOutput);
         }
 
-        @SuppressWarnings("unchecked") // rows are what the user's types say
+        @SuppressWarnings("unchecked") // rows have the user's declared types
         private Operator<Object, Object> operator(int step) {
             return (Operator<Object, Object>) ((Step.PipeStep) program.steps().get(step)).operator();
         }
@@ -182,7 +184,7 @@ final class StepOpener implements Closeable {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // rows are what the user's types say
+        @SuppressWarnings("unchecked") // rows have the user's declared types
         public Optional<Records<Object>> source(Step.SourceStep step) throws Exception {
             if (step.source() instanceof StoredSource stored) {
                 return Optional.of(lastRow.watch(stored.open(at.partition(), input().piece(), task)));
@@ -234,7 +236,7 @@ final class StepOpener implements Closeable {
         }
     }
 
-    /** Gives up the rows that were kept. */
+    /** Releases the buffered rows. */
     @Override
     public void close() throws IOException {
         Cleanup cleanup = new Cleanup();
@@ -243,7 +245,10 @@ final class StepOpener implements Closeable {
         cleanup.throwFailure();
     }
 
-    /** The task as an operator sees it whose partition has another number than the task: below a union, or after adaptation. */
+    /**
+     * Returns the task context for an operator whose partition index differs from the task's: below a union, or after
+     * adaptation.
+     */
     private TaskContext contextOf(int partition) {
         return partition == task.partition().value() ? task : new Renumbered(task, new PartitionIndex(partition));
     }

@@ -28,7 +28,10 @@ final class SubtaskBatches {
         this.keepsOrder = keepsOrder;
     }
 
-    /** Writes all output of the current split. The exchange must be flushed, and then goes on counting keys in a tracker. */
+    /**
+     * Writes all output of the current split. The exchange must be flushed, and then resumes counting keys in a
+     * tracker.
+     */
     void writeSplit(TaskSplitter splitter, KeyTracker keys) throws Exception {
         exchange.trackWith(KeyTracker.none());
         splitter.shareLayout(keepsOrder ? exchange.layout() : null);

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a split task exchanges with another executor. Rows travel encoded, and only if they are immutable. Stateless. */
+/**
+ * The messages that a split task exchanges with another executor. Rows are sent encoded, and only if they are
+ * immutable. Stateless.
+ */
 final class SubtaskMessages {
 
     private SubtaskMessages() {}
 
-    /** What a borrowed slot does with slices. */
+    /** The work that a borrowed slot performs on slices. */
     @SuppressWarnings("ArrayRecordComponent") // handed over
     record Work(TaskAttemptId attempt, byte[] program, SubtaskPlan plan, long sliceBytes) implements Serializable {}
 

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 /**
  * Reads the hot inputs of one operator ahead, in subtasks. Confined to the task's thread.
  *
- * @param isHot whether the plan says that the partition is hot; otherwise its size must show it
+ * @param isHot whether the plan marks the partition as hot; otherwise its size must show it
  */
 record SubtaskReadAhead(TaskRun task, ExecutorServices services, TaskMemory memory, boolean isHot)
         implements ReadAhead {
 
-    /** A slice of so many stored bytes is worth handing to another thread. */
+    /** A slice of this many stored bytes is worth handing to another thread. */
     private static final long SLICE_BYTES = 128 << 10;
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Map;
 /** The reports of the subtasks of one attempt, by executor and limited in number. Confined to the task's thread. */
 final class SubtaskReports {
 
-    /** Subtasks of one executor beyond so many, or four for each slot, are added to the reports of earlier ones. */
+    /** Subtasks of one executor beyond this number, or four for each slot, are added to the reports of earlier ones. */
     private static final int MAX_REPORTS = 1 << 8;
 
     private final int limit;

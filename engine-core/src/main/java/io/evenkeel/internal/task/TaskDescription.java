@@ -11,15 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything an executor needs to run one attempt. Immutable by convention: the arrays are shared and nobody writes to
- * them.
+ * Everything an executor needs to run one attempt. Immutable by convention: the arrays are shared and never modified.
  *
  * @param program the stage's program, serialised, or what this task needs of it
- * @param split gives what the partition's source needs, serialised; null if the partition reads shuffles only. The thread
- *     that runs the attempt asks for it: sources, and what they hold, may be the program's own
- * @param slice what the task reads, if it is not the partition of its number as it was planned
+ * @param split supplies the serialised split of the partition's source; null if the partition reads shuffles only. The
+ *     thread     that runs the attempt calls it, because sources and their contents may be user code
+ * @param slice what the task reads, if that is not the planned partition with its index
  * @param inputs for each shuffle the stage reads, all its map outputs in map order
- * @param stackBytes how much stack the program may need, where that is more than any thread has; else 0
+ * @param stackBytes the stack size that the program may need; 0 if any thread's stack suffices
  */
 @SuppressWarnings("ArrayRecordComponent") // one copy per stage is shared by all its tasks
 public record TaskDescription(
@@ -34,7 +33,7 @@ public record TaskDescription(
     /** The {@code split} of tasks that read shuffles only. */
     public static final Supplier<byte @Nullable []> NO_SPLIT = () -> null;
 
-    /** The partition of the stage as it was planned: where the program is opened. */
+    /** Returns the planned partition of the stage, at which the program is opened. */
     int plannedPartition() {
         return slice == null ? attempt.partition().value() : slice.partition();
     }

@@ -41,7 +41,7 @@ public sealed interface TaskOutcome {
     }
 
     /**
-     * A result task gave this answer.
+     * A result task returned this result.
      *
      * @param added what the attempt added to accumulators, by their id
      */
@@ -58,12 +58,12 @@ public sealed interface TaskOutcome {
     /**
      * The attempt failed or was cancelled.
      *
-     * @param thrown why, with all that was asked of it while the attempt still ran
-     * @param recordAtHand the last row that a source or a shuffle gave before it failed, as text; null if there is none
+     * @param thrown the cause, with all its details captured while the attempt was still running
+     * @param recordAtHand the last row from a source or a shuffle before the failure, as a string; null if none
      */
     record Failed(Thrown thrown, @Nullable String recordAtHand, TaskMetrics metrics) implements TaskOutcome {
 
-        /** Asks what was thrown for everything: its methods are the program's, and belong to the attempt as its functions do. */
+        /** Captures all details of the throwable: its methods are user code, and must run within the attempt. */
         public Failed(Throwable thrown, @Nullable String recordAtHand, TaskMetrics metrics) {
             this(Thrown.of(thrown), recordAtHand, metrics);
         }

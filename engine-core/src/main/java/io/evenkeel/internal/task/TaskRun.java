@@ -58,8 +58,8 @@ import org.slf4j.LoggerFactory;
 public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
 
     /**
-     * Output sizes from here on are kept exactly; below, unless they stand out, as an average. Large enough that the
-     * statuses of 10,000 maps with 10,000 reducers, all alike, stay small.
+     * Output sizes of at least this are stored exactly; smaller ones as an average, unless they are outliers. Large
+     * enough that the statuses of 10,000 maps with 10,000 reducers, all alike, stay small.
      */
     private static final long EXACT_FROM_BYTES = 32 << 20;
 
@@ -70,13 +70,13 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
     private @Nullable ScanAccounts scans;
     private final LastRow lastRow;
     private final AtomicInteger nextFile = new AtomicInteger();
-    /** Set by other threads; the task sees it when it looks next. */
+    /** Set by other threads; the task notices it at its next check. */
     private volatile @Nullable String cancelReason;
 
     /** Null until the program is read. */
     private volatile @Nullable TaskSplitter splitter;
 
-    /** Guarded by itself being read and written under this object's lock. */
+    /** Read and written only under this object's lock. */
     private @Nullable Thread thread;
 
     @GuardedBy("this")
@@ -89,8 +89,8 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
     }
 
     /**
-     * Does what takes long when the first task of a JVM does it: finding out how time is measured, and how records within
-     * records are read, as programs are made of them. An executor has a thread do it while the driver still plans.
+     * Warms up what is slow in a JVM's first task: the detection of timers, and the deserialization of nested records,
+     * which programs consist of. An executor runs this on a separate thread while the driver is still planning.
      */
     public static void getReady() {
         new TaskMeter().runs();
@@ -221,7 +221,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         return added;
     }
 
-    /** As the driver gets it: encoded and decoded, so that it shares nothing with this task. */
+    /** Returns the value as the driver receives it: encoded and decoded, so that it shares nothing with this task. */
     private Object copied(Object gathered) {
         return gathered instanceof Number
                 ? gathered
@@ -230,7 +230,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
                         .get(0);
     }
 
-    /** Returns what splits this attempt, once its program is read. */
+    /** Returns the splitter of this attempt, once its program is read. */
     TaskSplitter splitter() {
         return Objects.requireNonNull(splitter);
     }
@@ -248,7 +248,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         return counters.snapshot(meter.times());
     }
 
-    /** Says what happened where it does not show: in a cancelled task any failure, and where disk or heap ran out. */
+    /** Wraps failures that hide their cause: any failure in a cancelled task, and running out of disk or heap. */
     private Throwable translate(Throwable thrown) {
         String reason = cancelReason;
         boolean isCancelled = thrown instanceof EngineException known && known.code() == ErrorCode.TASK_CANCELLED;
@@ -309,7 +309,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         }
     }
 
-    /** What it counted so far, for any thread; the time is that since its launch. */
+    /** Returns the metrics so far, with the time since launch; any thread may call this. */
     public TaskMetrics progress(long nanos) {
         return counters.snapshot(nanos);
     }
@@ -319,7 +319,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         cancelReason = reason;
     }
 
-    /** Interrupts the task's thread if it still runs, and ends what an interrupt does not. */
+    /** Interrupts the task's thread if it is still running, and aborts operations that ignore interrupts. */
     public void interruptIfRunning() {
         List<Runnable> others;
         synchronized (this) {
@@ -332,13 +332,13 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         others.forEach(Runnable::run);
     }
 
-    /** Whether this call is made by the task. */
+    /** Returns whether the calling thread belongs to this task. */
     public synchronized boolean isRunningThis() {
         TaskSplitter splits = splitter;
         return thread == Thread.currentThread() || (splits != null && splits.isRunningThis());
     }
 
-    /** Whether the task's thread waits for another one, or for time to pass. */
+    /** Returns whether the task's thread is blocked, waiting or sleeping. */
     public synchronized boolean isWaiting() {
         return thread != null
                 && switch (thread.getState()) {
@@ -352,7 +352,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         return thread == null ? -1 : thread.getId();
     }
 
-    /** What the task's thread is at, the latest call first; nothing if the task does not run. */
+    /** Returns the stack trace of the task's thread, innermost call first; empty if the task is not running. */
     public StackTraceElement[] stackTrace() {
         Thread running;
         synchronized (this) {
@@ -435,7 +435,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
         return scans == null ? bytes -> true : scans.open();
     }
 
-    /** The inputs of one shuffle, in map order. */
+    /** Returns the inputs of one shuffle, in map order. */
     List<MapStatus> inputs(ShuffleId shuffle) {
         List<MapStatus> statuses = description.inputs().get(shuffle);
         if (statuses == null) {

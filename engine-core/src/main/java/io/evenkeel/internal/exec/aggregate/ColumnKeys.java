@@ -15,11 +15,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the filters, the key function and the combiner's inputs on rows in columns, and returns the keys as a batch. Confined
- * to the task's thread.
+ * Evaluates the filters, the key function and the combiner's inputs on columnar rows, and returns the keys as a batch.
+ * Confined to the task's thread.
  *
- * <p>A key that consists of columns or computed numbers is gathered without objects. Any other key function is pure here, so it is
- * called once per distinct combination of the columns that it reads, as long as there are few of those.
+ * <p>A key that consists of columns or computed numbers is gathered without objects. Any other key function is pure
+ * here, so it is called once per distinct combination of the columns that it reads, as long as there are few of those.
  */
 final class ColumnKeys {
 

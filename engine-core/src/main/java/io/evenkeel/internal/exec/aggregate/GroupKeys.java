@@ -8,7 +8,7 @@ import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.record.Pair;
 import java.util.List;
 
-/** Groups by the {@link SqlKeys} of fields, and gives each group one of its original values back. Stateless. */
+/** Groups by the {@link SqlKeys} of fields, and restores one of the original values for each group. Stateless. */
 public final class GroupKeys {
 
     /** Selects the value of a field that stands for its group. */

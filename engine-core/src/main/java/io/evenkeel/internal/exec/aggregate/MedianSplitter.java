@@ -60,7 +60,7 @@ public record MedianSplitter() implements StateSplitter {
         return within((double[]) pieces.get(0), low, at(samples, count / 2), count);
     }
 
-    /** Returns the number with a rank, or NaN, the largest of all, if there are not so many. */
+    /** Returns the number with a rank, or NaN, the largest of all, if the rank is out of range. */
     private static double at(List<Weighted> sorted, long rank) {
         long seen = 0;
         for (Weighted each : sorted) {

@@ -6,9 +6,9 @@ import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
 
 /**
- * How values of broadcasts travel. Immutable.
+ * The settings for transferring broadcast values. Immutable.
  *
- * @param blockSize how long a piece is before compression
+ * @param blockSize the size of a piece before compression
  * @param compress whether pieces are compressed
  * @param maxSize the largest value, encoded
  */

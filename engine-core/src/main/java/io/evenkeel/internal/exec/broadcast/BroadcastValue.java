@@ -16,10 +16,10 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a broadcast as it travels: encoded, cut into pieces, each compressed and with a checksum. Immutable.
+ * A broadcast value in transfer form: encoded and split into pieces, each compressed and checksummed. Immutable.
  *
  * @param codec descriptor of the codec
- * @param rawLength how long it is when it is put together again
+ * @param rawLength its length when decompressed and reassembled
  */
 public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> pieces) implements Serializable {
 
@@ -31,7 +31,7 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
     /**
      * Encodes a value.
      *
-     * @throws EngineException if a codec can't take it, or it is larger than the settings allow
+     * @throws EngineException if a codec can't encode it, or it is larger than the settings allow
      */
     public static BroadcastValue of(@Nullable Object value, CodecRegistry codecs, BroadcastSettings settings) {
         EncodedRows encoded = EncodedRows.encode(
@@ -65,15 +65,15 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
         return (int) crc.getValue();
     }
 
-    /** What the pieces take. */
+    /** Returns the total size of the pieces. */
     public long storedBytes() {
         return pieces.stream().mapToLong(piece -> piece.bytes().length).sum();
     }
 
     /**
-     * The value, checked.
+     * Verifies and returns the value.
      *
-     * @throws EngineException with {@link ErrorCode#CORRUPT_DATA} if a piece is not what was made
+     * @throws EngineException with {@link ErrorCode#CORRUPT_DATA} if a piece is corrupt
      */
     @Nullable
     Object decode(CodecRegistry codecs) {

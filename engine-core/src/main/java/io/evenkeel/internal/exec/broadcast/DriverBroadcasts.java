@@ -41,7 +41,7 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
     private final long maxMemoryBytes;
     private final BroadcastFiles files;
 
-    /** Spills to the local directories of a configuration, encrypted if that says so. */
+    /** Spills to the local directories of a configuration, encrypted if it enables encryption. */
     public DriverBroadcasts(Configuration configuration) {
         this(
                 Runtime.getRuntime().maxMemory() / HEAP_PER_STORED_BYTE,
@@ -124,7 +124,7 @@ public final class DriverBroadcasts implements BroadcastSource, AutoCloseable {
                         + "; destroy it after the last job that uses it, or only unpersist() it");
     }
 
-    /** Drops a value. A later fetch fails with the place where it was destroyed. */
+    /** Drops a value. A later fetch fails with the call site at which it was destroyed. */
     public void destroy(BroadcastId id, String destroyedAt) {
         destroyed.put(id, destroyedAt);
         Stored stored = values.remove(id);

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * stays on the heap without a reservation, and only until its last task ends. So does the build side of a join that is
  * larger than all storage memory: the planner has limited it by the heap, and the join cannot be planned again.
  *
- * <p>Thread-safe: one lock for the map, one for each copy while it is fetched. Under the map's lock nobody fetches or waits.
+ * <p>Thread-safe: one lock for the map, one for each copy while it is fetched. No thread fetches or waits while it
+ * holds the map's lock.
  */
 public final class ExecutorBroadcasts implements AutoCloseable {
 
@@ -42,7 +43,10 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     @GuardedBy("this")
     private final Map<BroadcastId, Copy> copies = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** A value here, or on its way. Its counts are guarded by the lock of the map, the value by its own. */
+    /**
+     * A local copy of a value, possibly still being fetched. Its counts are guarded by the lock of the map, the value
+     * by its own.
+     */
     static final class Copy {
 
         private final BroadcastId id;
@@ -82,12 +86,12 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         memory.evictBroadcastsBy(this::evict);
     }
 
-    /** What one task uses; it is closed when the task has ended. */
+    /** Returns one task's view of the broadcasts, which is closed when the task ends. */
     public TaskBroadcasts forTask() {
         return new TaskBroadcasts(this);
     }
 
-    /** A copy that is there, and in use until {@link #release}. */
+    /** Returns a fetched copy, which is in use until {@link #release}. */
     Copy acquire(BroadcastId id, String createdAt) {
         Copy copy;
         synchronized (this) {
@@ -113,7 +117,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
     }
 
-    /** Fetches a value; one that arrives damaged is fetched a second time. */
+    /** Fetches a value, and retries once if it arrives corrupt. */
     private @Nullable Object fetch(Copy copy, String createdAt) {
         evictUnusedBuildSides();
         Object value;
@@ -229,7 +233,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         }
     }
 
-    /** How many values are here. */
+    /** Returns the number of local copies. */
     public synchronized int size() {
         return copies.size();
     }

@@ -5,11 +5,11 @@ import io.evenkeel.internal.vector.BatchSource;
 import java.util.List;
 
 /**
- * A round of a join that gives each hot key of one side a lane. The driver then knows the exact number of rows of each key, and
- * can split keys one by one. Immutable.
+ * A round of a join that assigns each hot key of one side a lane. The driver then knows the exact number of rows of
+ * each key, and can split keys one by one. Immutable.
  *
- * @param movesRows whether the rows are written, those of all other keys to the rest lane; otherwise each row of a hot key
- *     is only counted, by writing a placeholder
+ * @param movesRows whether the rows are written, those of all other keys to the rest lane; otherwise each row of a hot
+ *     key     is only counted, by writing a placeholder
  */
 public record KeyLanes(boolean movesRows) implements Redistribution.Round {
 

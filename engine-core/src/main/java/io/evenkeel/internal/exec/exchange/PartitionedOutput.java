@@ -17,8 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a pipeline in an exchange: applies the key and value functions, and passes the pairs to an {@link ExchangeWriter}.
- * Columnar input stays columnar if both functions can run on columns. Confined to the task's thread.
+ * Ends a pipeline in an exchange: applies the key and value functions, and passes the pairs to an
+ * {@link ExchangeWriter}. Columnar input stays columnar if both functions can run on columns. Confined to the task's
+ * thread.
  */
 public final class PartitionedOutput implements RowOutput, ColumnSink {
 

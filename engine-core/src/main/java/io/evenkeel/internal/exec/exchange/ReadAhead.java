@@ -13,7 +13,7 @@ public interface ReadAhead {
     /** The same batches as the task would read itself. */
     interface Source extends BatchSource {
 
-        /** Returns the values of the last batch as objects that nobody else has, or null if they were not created. */
+        /** Returns the values of the last batch as objects that are not shared, or null if they were not created. */
         @Nullable
         Object @Nullable [] valueObjects();
     }

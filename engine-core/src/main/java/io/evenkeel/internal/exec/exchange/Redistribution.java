@@ -39,7 +39,7 @@ public interface Redistribution extends Serializable {
         return 1;
     }
 
-    /** Returns the most parts that are useful for a partition with so many records. */
+    /** Returns the most parts that are useful for a partition with this many records. */
     default int maxParts(long records) {
         return Integer.MAX_VALUE;
     }

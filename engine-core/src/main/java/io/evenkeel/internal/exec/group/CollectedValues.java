@@ -12,16 +12,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the values of a group into the list that {@code collectToList} returns. The list belongs to the program, like that of
- * {@code collect}. It takes no execution memory, because it cannot spill and an estimate of its size would refuse lists that fit. A
- * {@link HeapGuard} ends the task before a large list exhausts the heap of other tasks. Stateless.
+ * Copies the values of a group into the list that {@code collectToList} returns. The list belongs to the program, like
+ * that of {@code collect}. It takes no execution memory, because it cannot spill and an estimate of its size would
+ * reject lists that fit. A {@link HeapGuard} ends the task before a large list exhausts the heap of other tasks.
+ * Stateless.
  */
 public final class CollectedValues {
 
-    /** One value in so many is measured, which only decides how often the heap is checked. Smaller groups are not checked. */
+    /**
+     * One value in this many is measured, which only decides how often the heap is checked. Smaller groups are not
+     * checked.
+     */
     private static final int SAMPLING_INTERVAL = 64;
 
-    /** One large sample must not count as more than a batch, or it would refuse a list that fits. */
+    /** One large sample must not count as more than a batch, or it would reject a list that fits. */
     private static final long MAX_COUNTED_BYTES = Batch.MAX_BYTES / SAMPLING_INTERVAL;
 
     /** The batches that are being fetched and decoded while the list grows. */

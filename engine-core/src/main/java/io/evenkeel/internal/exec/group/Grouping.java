@@ -12,12 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the pairs of one or more inputs by key. This is the operator behind {@code groupByKey}, {@code cogroup} and everything that is
- * built on them.
+ * Groups the pairs of one or more inputs by key. This is the operator that implements {@code groupByKey},
+ * {@code cogroup} and everything that is built on them.
  *
- * <p>While the pairs fit into memory they go into a {@link HashGroups}. Otherwise they are sorted by the hash of their keys and read by
- * {@link SortedGroups}, except for the values that {@link HotKeyLists} diverts. The result does not depend on memory: groups are ordered
- * by hash and then by their first rows, a group has the key of its first row, and its values keep their order.
+ * <p>While the pairs fit into memory they go into a {@link HashGroups}. Otherwise they are sorted by the hash of their
+ * keys and read by {@link SortedGroups}, except for the values that {@link HotKeyLists} diverts. The result does not
+ * depend on memory: groups are ordered by hash and then by their first rows, a group has the key of its first row, and
+ * its values keep their order.
  *
  * <p>Confined to the task's thread.
  */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects one partition of a {@link BroadcastSide}, until its rows would take more than a limit as objects in a hash
- * table. Of rows in columns, only a sample is created, to estimate that size. Confined to the task's thread.
+ * table. Of columnar rows, only a sample is materialized, to estimate that size. Confined to the task's thread.
  */
 public final class BroadcastCollector implements ColumnSink {
 

@@ -30,9 +30,10 @@ final class BuildSide {
     }
 
     /**
-     * Loads the next rows. The caller goes on with {@link #takeTable} or {@link #unload}.
+     * Loads the next rows. The caller continues with {@link #takeTable} or {@link #unload}.
      *
-     * @param mustProgress whether to load one batch even without a reservation; a batch is bounded, and in memory already
+     * @param mustProgress whether to load one batch even without a reservation; a batch is bounded, and in memory
+     *     already
      */
     void loadBlock(boolean mustProgress) throws IOException {
         JoinTable block = spec.newTable(pairType);

@@ -165,7 +165,7 @@ public final class HashJoin implements BatchSource {
             checkCancelled.run();
             Batch batch = rows.next();
             if (batch == null) {
-                rows.close(); // releases its buffers while the join goes on
+                rows.close(); // releases its buffers while the join continues
             }
             return batch;
         };

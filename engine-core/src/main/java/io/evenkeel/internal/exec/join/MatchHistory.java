@@ -38,7 +38,10 @@ final class MatchHistory {
         return matchedByBatch.get(nextBatch++);
     }
 
-    /** Records the matches of the next batch, and gives the group {@link Matches#SKIP} to rows that this pass must not emit. */
+    /**
+     * Records the matches of the next batch, and assigns the group {@link Matches#SKIP} to rows that this pass must not
+     * emit.
+     */
     void apply(int[] groups, int count) {
         BitSet matched = nextBatch(count);
         for (int row = 0; row < count; row++) {

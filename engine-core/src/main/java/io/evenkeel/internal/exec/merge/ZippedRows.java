@@ -9,7 +9,7 @@ import io.evenkeel.record.Pair;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of two partitions side by side, as pairs; they must be equally many. Confined to the task's thread. */
+/** Zips the rows of two partitions into pairs; their row counts must be equal. Confined to the task's thread. */
 public final class ZippedRows implements Records<Object> {
 
     private final Records<Object> lefts;

@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One row out for each row in, from a function that answers later. */
+/** Maps each row to one row with an asynchronous function. */
 public record AsyncMapOperator<I, O>(
         SerializableFunction<? super I, ? extends CompletionStage<? extends O>> function, AsyncCalls calls)
         implements Operator<I, O> {
@@ -41,7 +41,7 @@ public record AsyncMapOperator<I, O>(
         return new Called<>(input, function, calls, context);
     }
 
-    /** A call that was made. Any thread sets the answer and then opens the latch, behind which the task's thread reads it. */
+    /** A started call. Any thread sets the result and then opens the latch, after which the task's thread reads it. */
     private static final class Call<O> {
 
         private final @Nullable Object row;
@@ -62,7 +62,7 @@ public record AsyncMapOperator<I, O>(
         }
     }
 
-    /** Confined to the task's thread, but for the queue of calls that have ended. */
+    /** Confined to the task's thread, except for the queue of completed calls. */
     private static final class Called<I, O> implements Records<O> {
 
         private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -72,7 +72,7 @@ public record AsyncMapOperator<I, O>(
         private final AsyncCalls calls;
         private final TaskContext context;
         private final Deque<Call<O>> outstanding = new ArrayDeque<>();
-        /** In the order in which they ended; stays empty if answers are wanted in the order of the rows. */
+        /** In completion order; stays empty if results are emitted in input order. */
         private final LinkedBlockingQueue<Call<O>> ended = new LinkedBlockingQueue<>();
 
         private boolean atEnd;
@@ -108,7 +108,7 @@ public record AsyncMapOperator<I, O>(
             return true;
         }
 
-        /** Makes as many calls as may be outstanding, and waits for the one whose answer is due. */
+        /** Starts calls up to the concurrency limit, and waits for the one whose result is due. */
         private @Nullable Call<O> next() throws Exception {
             while (!atEnd && outstanding.size() < calls.maxConcurrency()) {
                 atEnd = !input.tryAdvance(this::call);
@@ -126,7 +126,7 @@ public record AsyncMapOperator<I, O>(
             return due;
         }
 
-        /** The call whose answer comes next; null if it does not end soon. */
+        /** Returns the call whose result comes next; null if it does not complete soon. */
         private @Nullable Call<O> due() throws InterruptedException {
             if (!calls.ordered()) {
                 return Interrupts.aside(() -> ended.poll(LOOK_EVERY_NANOS, TimeUnit.NANOSECONDS));
@@ -136,7 +136,7 @@ public record AsyncMapOperator<I, O>(
             return hasEnded ? first : null;
         }
 
-        @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
+        @SuppressWarnings({"unchecked", "NullAway"}) // a copy has the row's user-visible type; rows may be null
         private boolean call(I row) throws Exception {
             Object lasting = DetachedRows.detach(row);
             long deadline = System.nanoTime() + calls.timeout().toNanos();
@@ -167,7 +167,7 @@ public record AsyncMapOperator<I, O>(
             }
         }
 
-        @SuppressWarnings("NullAway") // answers may be null
+        @SuppressWarnings("NullAway") // results may be null
         private static <O> O answer(Call<O> call) throws Exception {
             Throwable failure = call.failure;
             if (failure instanceof CompletionException wrapper && wrapper.getCause() != null) {
@@ -181,7 +181,7 @@ public record AsyncMapOperator<I, O>(
             return call.answer;
         }
 
-        /** Calls that nobody waits for any more are cancelled. */
+        /** Cancels the outstanding calls. */
         @Override
         public void close() throws IOException {
             atEnd = true;

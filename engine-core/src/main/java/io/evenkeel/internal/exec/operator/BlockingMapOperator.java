@@ -13,14 +13,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * One row out for each row in, in their order, from a function that waits for something: a task has threads of its own for it.
+ * Maps each row to one row, in order, with a blocking function that runs on the task's own thread pool.
  *
- * @param calls how many of them
+ * @param calls the number of threads
  */
 public record BlockingMapOperator<I, O>(SerializableFunction<? super I, ? extends O> function, int calls)
         implements Operator<I, O> {
 
-    /** Who calls what blocks says himself when it has taken too long. */
+    /** The blocking function is responsible for its own timeout. */
     private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
 
     @Override
@@ -59,7 +59,7 @@ public record BlockingMapOperator<I, O>(SerializableFunction<? super I, ? extend
         return answer;
     }
 
-    /** Ends the threads with the rows; calls that nobody waits for any more are interrupted. */
+    /** Shuts the threads down when the rows are closed; abandoned calls are interrupted. */
     private record Called<O>(Records<O> rows, ExecutorService threads) implements Records<O> {
 
         @Override

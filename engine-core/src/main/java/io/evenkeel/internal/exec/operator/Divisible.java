@@ -3,8 +3,9 @@ package io.evenkeel.internal.exec.operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Records} that can give away their next rows without creating them. A caller that starts to detach rows goes on
- * until it gets null, and reads further rows only after it has finished all slices. Confined to the task's thread.
+ * {@link Records} that can hand off their next rows without creating them. A caller that starts to detach rows
+ * continues until it gets null, and reads further rows only after it has finished all slices. Confined to the task's
+ * thread.
  */
 public interface Divisible {
 
@@ -22,7 +23,7 @@ public interface Divisible {
     }
 
     /**
-     * Returns how many rows it has passed over without delivering them, such as those that a scan filter has rejected. They
+     * Returns how many rows it has skipped without delivering them, such as those that a scan filter has rejected. They
      * are progress as well, because {@link #remainingRows} counts rows before such filters.
      */
     default long skippedRows() {

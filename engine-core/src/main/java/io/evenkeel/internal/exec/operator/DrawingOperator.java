@@ -4,18 +4,18 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 
 /**
- * An operator that draws random numbers for rows. They are the same for the same seed and place of a row in the dataset, as
- * {@link RowDraws} has it.
+ * An operator that uses random numbers per row. They depend only on the seed and the row's position in the dataset; see
+ * {@link RowDraws}.
  */
 public interface DrawingOperator<I, O> extends Operator<I, O> {
 
-    /** Where its input's rows lie. */
+    /** Returns the offsets of its input rows. */
     RowOffsets places();
 
-    /** Puts the operator on top of its input, for whose row at hand the numbers are. */
+    /** Opens the operator on its input; {@code draws} supplies the random numbers for the input's current row. */
     Records<O> open(Records<I> input, RowDraws draws) throws Exception;
 
-    /** Draws for the rows as they come in here. */
+    /** Opens the operator and tracks row positions at its own input. */
     @Override
     default Records<O> open(Records<I> input, TaskContext context) throws Exception {
         RowDraws draws = new RowDraws(0);
@@ -23,12 +23,12 @@ public interface DrawingOperator<I, O> extends Operator<I, O> {
         return open(new OffsetOperator<I>(places(), partition, draws).open(input, context), draws);
     }
 
-    /** The same with numbers for rows that are told of elsewhere. */
+    /** Returns this operator with random numbers whose current row is tracked elsewhere. */
     default Operator<I, O> drawingFrom(RowDraws draws) {
         return new Bound<>(this, draws);
     }
 
-    /** An operator with its numbers. Confined to the task's thread. */
+    /** An operator bound to its random numbers. Confined to the task's thread. */
     record Bound<I, O>(DrawingOperator<I, O> drawing, RowDraws draws) implements Operator<I, O> {
 
         @Override

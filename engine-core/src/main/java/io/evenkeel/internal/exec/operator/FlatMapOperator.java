@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Any number of rows out for each row in: those of the iterable that the function gives, which may be endless. */
+/** Emits any number of rows per input row: those of the iterable that the function returns, which may be infinite. */
 public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends Iterable<? extends O>> function)
         implements FunctionOperator<I, O> {
 
@@ -56,7 +56,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         /** The rest of the last input row's rows. An iterator is dropped at its end, where it may have closed its source. */
         private Iterator<? extends O> pending = Collections.emptyIterator();
 
-        /** What {@link #pending} iterates over, and how many of its rows were taken. */
+        /** The iterable that {@link #pending} iterates over, and how many of its rows were consumed. */
         private Iterable<? extends O> expanded = List.of();
 
         private int taken;

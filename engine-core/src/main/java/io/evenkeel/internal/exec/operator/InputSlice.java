@@ -27,7 +27,7 @@ public interface InputSlice {
         }
     }
 
-    /** A slice that only says where its rows are, so that any executor can read them. */
+    /** A slice that holds only the location of its rows, so that any executor can read them. */
     @FunctionalInterface
     interface Portable extends InputSlice, Serializable {}
 }

@@ -14,9 +14,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws keys of a partition, each row with the same chance, without knowing how many rows there are. After the first rows,
- * which all are taken, it knows how many are passed over before the next one is; those need not be made. Confined to the task's
- * thread.
+ * Samples the keys of a partition uniformly, without knowing the row count. Once the reservoir is full, it computes how
+ * many rows to skip before the next sample; those need not be materialized. Confined to the task's thread.
  *
  * <p>Source: Algorithm L of Kim-Hung Li, "Reservoir-Sampling Algorithms of Time Complexity O(n(1+log(N/n)))", ACM
  * Transactions on Mathematical Software 20 (1994).
@@ -30,13 +29,15 @@ public final class KeyReservoir {
     private @Nullable Sink<Object> observer;
     private long rows;
 
-    /** The largest of as many random numbers as there are places: what a row has to be below to be taken. */
+    /** The largest of the random numbers of the reservoir's entries; a row is sampled if its number is below this. */
     private double threshold = 1;
 
-    /** How many rows come before the next one that is taken. */
+    /** The number of rows to skip before the next sample. */
     private long passed;
 
-    /** @param size how many keys are drawn, if there are as many rows; positive */
+    /**
+     * @param size the number of keys to sample, if there are enough rows; positive
+     */
     public KeyReservoir(SerializableFunction<Object, Object> key, int size, SplittableRandom random) {
         this.key = key;
         this.size = size;
@@ -52,12 +53,12 @@ public final class KeyReservoir {
         while ((observer != null || pass(sampled)) && sampled.tryAdvance(this::offer)) {}
     }
 
-    /** The keys that were drawn. */
+    /** Returns the sampled keys. */
     public List<Object> keys() {
         return keys;
     }
 
-    /** How many rows there were. */
+    /** Returns the number of input rows. */
     public long rows() {
         return rows;
     }
@@ -99,12 +100,12 @@ public final class KeyReservoir {
         return (long) (Math.log(positive()) / Math.log1p(-threshold));
     }
 
-    /** A random number above 0, up to 1. */
+    /** Returns a random number in (0, 1]. */
     private double positive() {
         return 1 - random.nextDouble();
     }
 
-    /** Takes rows that lie in columns, and says "enough" where the first one comes by itself: its like are passed over otherwise. */
+    /** Samples column batches. Stops if the first row arrives on its own, since such rows are skipped by pulling. */
     private final class Columns implements ColumnSink {
 
         private boolean areColumns;

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any number of rows out for each row in: those that the function hands to a consumer. Rows are handed on at once where
- * rows are pushed; where they are pulled, or the taker says "enough", what one input row gives is kept.
+ * Emits any number of rows per input row: those that the function passes to a consumer. Pushed rows are forwarded
+ * immediately; if rows are pulled, or the sink asks to stop, the output of one input row is buffered.
  */
 public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super Consumer<O>> function)
         implements FunctionOperator<I, O> {
@@ -48,7 +48,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         ColumnSink open(Sink<Object> rowByRow, ColumnSink next, Consumer<Object> surplus);
     }
 
-    /** The rows that a function gives, which can also be made in another way of rows that lie in columns. */
+    /** Returns the function's output rows, using a vectorised equivalent for columnar input. */
     public static <I, O> Records<O> opened(
             Records<I> input, SerializableBiConsumer<? super I, ? super Consumer<O>> function, InColumns columns) {
         return new Multiplied<>(input, function, columns);
@@ -60,7 +60,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         private final SerializableBiConsumer<? super I, ? super Consumer<O>> function;
         private final @Nullable InColumns columns;
 
-        /** What the last input row gave and nobody took yet; wrapped, since rows may be null. */
+        /** The unconsumed output of the last input row; wrapped, since rows may be null. */
         private final Deque<Optional<O>> pending = new ArrayDeque<>();
 
         Multiplied(
@@ -119,13 +119,13 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                     : pushColumns(each, columns, RowWiseSink.of(sink));
         }
 
-        @SuppressWarnings("unchecked") // what flows is what the user's types say
+        @SuppressWarnings("unchecked") // rows have the user's declared types
         private boolean pushColumns(Sink<I> each, InColumns vectorised, ColumnSink next) throws Exception {
             return input.forEachRemaining(
                     (Sink<I>) (Sink<?>) vectorised.open((Sink<Object>) each, next, this::keepAny));
         }
 
-        @SuppressWarnings("unchecked") // as the function gives them
+        @SuppressWarnings("unchecked") // the rows have the function's output type
         private void keepAny(Object row) {
             keep((O) row);
         }
@@ -137,7 +137,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         }
     }
 
-    /** Hands rows on, until the sink has enough or fails; what comes then is kept, or dropped after a failure. */
+    /** Forwards rows until the sink stops or fails; later rows are buffered, or dropped after a failure. */
     private static final class Pushing<O> implements Consumer<O> {
 
         private final Sink<? super O> sink;

@@ -9,7 +9,7 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 
-/** One row out for each row in. */
+/** Maps each row to one row. */
 public record MapOperator<I, O>(String name, SerializableFunction<? super I, ? extends O> function)
         implements FunctionOperator<I, O> {
 
@@ -41,7 +41,7 @@ public record MapOperator<I, O>(String name, SerializableFunction<? super I, ? e
             return input.forEachRemaining(StepSink.typed(new StepSink.Mapping(function, RowWiseSink.of(sink))));
         }
 
-        /** The function, which gives a row for each, is not called for these. */
+        /** Skips rows without calling the function, since it maps one to one. */
         @Override
         public long skip(long most) throws Exception {
             return input.skip(most);

@@ -4,7 +4,7 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 
-/** The rows as they are; gives them a name in plans. */
+/** Passes rows on unchanged, and names them in plans. */
 public record NameOperator<T>(String name) implements Operator<T, T> {
 
     @Override

@@ -21,10 +21,10 @@ public final class NumberOperator<I, O> implements Operator<I, O> {
     private final SerializableBiFunction<Long, I, O> function;
 
     /**
-     * Makes one.
+     * Creates the operator.
      *
      * @param first the first number of each partition
-     * @param expected how many rows each partition must have; empty where it does not matter
+     * @param expected the required row count of each partition; empty if it is not checked
      */
     public NumberOperator(
             String name, long[] first, long step, long[] expected, SerializableBiFunction<Long, I, O> function) {

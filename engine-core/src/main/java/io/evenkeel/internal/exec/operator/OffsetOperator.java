@@ -9,9 +9,9 @@ import io.evenkeel.record.Pair;
 import java.io.IOException;
 
 /**
- * The rows as they are; tells random numbers which row is at hand. Confined to the task's thread.
+ * Passes rows on unchanged, and sets the current row's position in the random numbers. Confined to the task's thread.
  *
- * @param partition the one that the drawing operator works on
+ * @param partition the partition of the operator that uses the random numbers
  */
 public record OffsetOperator<T>(RowOffsets places, int partition, RowDraws draws) implements Operator<T, T> {
 

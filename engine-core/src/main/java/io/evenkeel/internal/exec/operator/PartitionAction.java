@@ -8,17 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a job does with the rows of each partition; the answer travels to the driver.
+ * The action that a job runs on the rows of each partition; the result is sent to the driver.
  *
  * @param <T> rows
- * @param <R> answer per partition; null stands for none
+ * @param <R> result per partition; null for none
  */
 @FunctionalInterface
 public interface PartitionAction<T, R> extends Serializable {
 
     R run(Records<T> rows, TaskContext context) throws Exception;
 
-    /** How much of the partitioning shows in what becomes of the answers. */
+    /** Returns how much of the partitioning is observable in the combined results. */
     default PartitionVisibility sight() {
         return PartitionVisibility.NUMBERS;
     }
@@ -28,17 +28,17 @@ public interface PartitionAction<T, R> extends Serializable {
         return "the action sees the numbers of partitions";
     }
 
-    /** The functions by which it looks at rows; null if it may look at all there is of them. */
+    /** Returns the functions through which it reads rows; null if it may read all columns. */
     default @Nullable List<SerializableFunction<Object, Object>> readers() {
         return null;
     }
 
-    /** An action whose answers are put together without regard to how many there are. */
+    /** Returns an action whose results are combined independently of the number of partitions. */
     static <T, R> PartitionAction<T, R> ofAnyPartitions(PartitionAction<T, R> action) {
         return new PartitionIndependent<>(action, null);
     }
 
-    /** The same for one that looks at rows by these functions only; null for one that may look at all. */
+    /** Returns such an action that reads rows only through these functions; null if it may read all columns. */
     static <T, R> PartitionAction<T, R> ofAnyPartitions(
             @Nullable List<SerializableFunction<Object, Object>> readers, PartitionAction<T, R> action) {
         return new PartitionIndependent<>(action, readers);

@@ -10,9 +10,9 @@ import io.evenkeel.operator.TaskContext;
 import java.util.Iterator;
 
 /**
- * What a function makes of all rows of a partition.
+ * Applies a function to all rows of a partition.
  *
- * @param function is given the number of the partition and its rows
+ * @param function receives the partition's index and its rows
  */
 public record PartitionOperator<I, O>(
         String name, SerializableBiFunction<Integer, Iterator<I>, ? extends Iterator<? extends O>> function)

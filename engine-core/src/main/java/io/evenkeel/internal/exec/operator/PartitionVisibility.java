@@ -1,13 +1,13 @@
 package io.evenkeel.internal.exec.operator;
 
-/** How much of the partitioning shows in what becomes of an action's answers. */
+/** How much of the partitioning is observable in an action's combined results. */
 public enum PartitionVisibility {
-    /** Nothing but their order: there may be more or fewer of them than was planned. */
+    /** Only the order of partitions: there may be more or fewer than planned. */
     NONE,
     /** Their boundaries: a hot partition may be split, but partitions are never merged or planned differently. */
     BOUNDARIES,
-    /** How many there are, as with a file each: there may be more than was planned, where the user gave no number. */
+    /** Their count, as with one file per partition: there may be more than planned, unless the user set the count. */
     COUNT,
-    /** Their numbers: partition {@code i} must be the one that was planned. */
+    /** Their indexes: partition {@code i} must be the one that was planned. */
     NUMBERS
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The numbers from {@code start} to below {@code end}, in equal slices. */
 public record RangeSource(long start, long end, int partitions) implements RowSource<Long> {
 
-    /** Refuses slices that don't exist; an end below the start is an empty range. */
+    /** Rejects an invalid slice count or size; an end below the start is an empty range. */
     public RangeSource {
         if (partitions < 1) {
             throw new IllegalArgumentException("a range needs at least one partition: " + partitions);
@@ -45,7 +45,7 @@ public record RangeSource(long start, long end, int partitions) implements RowSo
         return new Numbers(bound(partition), bound(partition + 1), context);
     }
 
-    /** Where a slice starts: {@code start + (end - start) * partition / partitions}, without overflow. */
+    /** Returns the start of a slice: {@code start + (end - start) * partition / partitions}, without overflow. */
     private long bound(int partition) {
         long length = end - start;
         long whole = length / partitions * partition;

@@ -6,10 +6,7 @@ import io.evenkeel.internal.record.Sink;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A sample with replacement: each row as often as a random number of mean {@code fraction} says, by the distribution of
- * Poisson.
- */
+/** Samples with replacement: the count of each row is Poisson-distributed with mean {@code fraction}. */
 public record ResampleOperator<T>(double fraction, long seed, RowOffsets places) implements DrawingOperator<T, T> {
 
     @Override
@@ -48,7 +45,7 @@ public record ResampleOperator<T>(double fraction, long seed, RowOffsets places)
             this.seed = seed;
         }
 
-        /** Knuth's method in steps of a mean at most 16, so that the product does not vanish. */
+        /** Knuth's method in steps of a mean at most 16, so that the product does not underflow. */
         private int draw() {
             int drawn = 0;
             for (double mean = fraction; mean > 0; mean -= 16) {
@@ -61,7 +58,7 @@ public record ResampleOperator<T>(double fraction, long seed, RowOffsets places)
         }
 
         @Override
-        @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
+        @SuppressWarnings({"unchecked", "NullAway"}) // a copy has the row's user-visible type; rows may be null
         public boolean tryAdvance(Sink<? super T> sink) throws Exception {
             while (left == 0) {
                 if (!input.tryAdvance(next -> {

@@ -3,44 +3,46 @@ package io.evenkeel.internal.exec.operator;
 import java.util.SplittableRandom;
 
 /**
- * The random numbers of rows. Each row has a stream of its own, which its place in the dataset begins: a row gets the same
- * numbers however the rows are cut into partitions, and no two rows share any. Confined to the task's thread.
+ * The random numbers of rows. Each row has its own stream, seeded by its position in the dataset: a row gets the same
+ * numbers however the rows are partitioned, and no two rows share any. Confined to the task's thread.
  *
- * <p>Places, seeds and numbers are scattered by the output function of SplitMix64 (Steele, Lea, Flood 2014). Seeds a fixed
- * distance apart would give {@link SplittableRandom} one stream, begun at several points.
+ * <p>Positions, seeds and numbers are mixed by the output function of SplitMix64 (Steele, Lea, Flood 2014). Seeds a
+ * fixed distance apart would give {@link SplittableRandom} one stream, started at several points.
  */
 public final class RowDraws {
 
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
-    /** The first number of a row that is drawn here: what operators below draw comes before. */
+    /** The ordinal of this operator's first number in a row's stream; upstream operators use the earlier ones. */
     private final long first;
 
     private long place;
     private long next;
 
-    /** @param below how many operators draw from the same rows before */
+    /**
+     * @param below the number of upstream operators that use random numbers for the same rows
+     */
     public RowDraws(int below) {
         this.first = (long) below << 32;
     }
 
-    /** What is drawn from now on is for the row at this place, or for rows that are made of it. */
+    /** Selects the stream of the row at this position, which also serves the rows derived from it. */
     void at(long rowPlace) {
         place = rowPlace;
         next = first;
     }
 
-    /** The row's next number, from 0 to below 1. */
+    /** Returns the row's next number, in [0, 1). */
     public double next(long seed) {
         return (scattered(start(seed, place), next++) >>> 11) * 0x1.0p-53;
     }
 
-    /** Where the places begin of rows that come from the so many-th of several origins; far from those of others. */
+    /** Returns the first position for rows of the origin with this index; far from those of other origins. */
     public static long origin(int number) {
         return number == 0 ? 0 : scattered(0, number);
     }
 
-    /** A stream of its own for each pair of a seed and a number, such as that of a partition. */
+    /** Returns a separate stream for each pair of a seed and a number, such as a partition index. */
     public static SplittableRandom stream(long seed, long number) {
         return new SplittableRandom(start(seed, number));
     }
@@ -49,7 +51,7 @@ public final class RowDraws {
         return scattered(scattered(seed, 0), number);
     }
 
-    /** The number of this ordinal in the stream that begins at a state. */
+    /** Returns the number with this ordinal in the stream that starts at a state. */
     private static long scattered(long state, long ordinal) {
         long mixed = state + (ordinal + 1) * GAMMA;
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -6,32 +6,32 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At which places of the dataset the rows begin that come into each partition of an operator. Found out before the first job,
- * and sent with the operator. Thread-safe.
+ * The position in the dataset at which each input partition of an operator starts. Determined before the first job, and
+ * sent with the operator. Thread-safe.
  */
 public final class RowOffsets implements Serializable {
 
-    /** More rows than a partition has: where the partitions are always the same, their places lie so far apart. */
+    /** More than any partition's row count: the distance between the offsets of partitions that never change. */
     public static final long PARTITION = 1L << 40;
 
     private static final long serialVersionUID = 1;
 
     private final AtomicReference<@Nullable List<Origin>> known = new AtomicReference<>();
 
-    /** What tells the rows of a partition apart. */
+    /** The value that identifies a row within a partition. */
     public enum Measure {
-        /** In which order they come. */
+        /** The row's ordinal. */
         ORDER,
-        /** What {@link io.evenkeel.internal.record.Records#place} says, or where it says nothing their order. */
+        /** The value of {@link io.evenkeel.internal.record.Records#place}, or the ordinal if that is unknown. */
         PLACE,
-        /** Their keys: they are pairs, and no two of the dataset have the same. */
+        /** The row's key: rows are pairs with keys that are unique in the dataset. */
         KEY
     }
 
     /**
-     * Where rows of a partition come from.
+     * The origin of a partition's rows.
      *
-     * @param before what is added to their measure to make their places
+     * @param before the offset added to a row's measure to get its position
      */
     public record Origin(long before, Measure measure) implements Serializable {}
 
@@ -39,7 +39,7 @@ public final class RowOffsets implements Serializable {
         return known.get() != null;
     }
 
-    /** Takes one for each partition; the first answer counts: others are equal. */
+    /** Sets one origin per partition. The first call wins; later ones pass equal values. */
     public void settle(List<Origin> origins) {
         known.compareAndSet(null, List.copyOf(origins));
     }

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where rows come from. The source travels with the stage; what only one partition needs travels as its split, with
- * that partition's task alone. Immutable and thread-safe.
+ * A source of rows. The source is serialized with the stage; data that only one partition needs is sent as a split,
+ * with that partition's task alone. Immutable and thread-safe.
  */
 public interface RowSource<T> extends Serializable {
 
-    /** What it reads, for plans and messages, such as {@code text input.txt}. */
+    /** Returns a description of the input for plans and messages, such as {@code text input.txt}. */
     String describe();
 
-    /** What was found out of its files when it was made, in one line for {@code explain()}; empty if nothing was. */
+    /** Returns what was detected about its files at creation, as one line for {@code explain()}; empty if nothing. */
     default String findings() {
         return "";
     }
 
-    /** The class of its rows, where these are records of which some components can be left out. */
+    /** Returns the row class, if the rows are records whose components can be pruned. */
     default Optional<Class<?>> recordClass() {
         return Optional.empty();
     }
@@ -54,18 +54,18 @@ public interface RowSource<T> extends Serializable {
         return DecimalTypes.NONE;
     }
 
-    /** Returns whether reading a split again gives the same rows in the same order. */
+    /** Returns whether reading a split again yields the same rows in the same order. */
     default boolean isDeterminate() {
         return true;
     }
 
-    /** How many partitions it has; at least 1. */
+    /** Returns the number of partitions; at least 1. */
     int partitions();
 
     /**
-     * How far the places of each partition's rows reach, which tell rows apart when they are drawn at random: how many rows there
-     * are, or what {@link Records#place} measures. Empty where only reading them can tell. Called at the driver. Unless a source
-     * says otherwise, its partitions are the same however many tasks run at a time.
+     * Returns, for each partition, the extent of the row positions that identify rows in random sampling: the row
+     * count, or the measure of {@link Records#place}. Empty if that is only known after reading. Called at the driver.
+     * By default, a source's partitions do not depend on the parallelism.
      */
     default Optional<long[]> places() {
         long[] apart = new long[partitions()];
@@ -98,12 +98,12 @@ public interface RowSource<T> extends Serializable {
         return true;
     }
 
-    /** From where it is read the next time, where it remembers that. Called at the driver. */
+    /** Returns the position at which the next read starts, if the source tracks one. Called at the driver. */
     default Optional<SourcePosition> position() {
         return Optional.empty();
     }
 
-    /** What {@link #open} needs to read one partition. Called at the driver. */
+    /** Returns the split that {@link #open} needs to read one partition. Called at the driver. */
     Serializable split(int partition);
 
     /**

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process of another program. What it writes goes to a file at once, by a thread of its own, so that it never waits for its
- * reader, and memory does not grow; of what it complains the end is kept. Closing ends it, with the processes that it started.
+ * An external process. A dedicated thread copies its output straight to a file, so that it never waits for its reader
+ * and memory does not grow; the tail of its standard error is retained. Closing kills it and its descendants.
  *
  * <p>Confined to the task's thread.
  */
@@ -52,12 +52,12 @@ final class RunningProgram implements Closeable {
         return command;
     }
 
-    /** What is written there the program reads. */
+    /** Returns the program's standard input. */
     OutputStream input() {
         return process.getOutputStream();
     }
 
-    /** Ends it at once, and what it has started; for any thread. */
+    /** Kills the process and its descendants; any thread may call this. */
     void kill() {
         if (process.isAlive()) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -69,12 +69,12 @@ final class RunningProgram implements Closeable {
         return process.isAlive();
     }
 
-    /** Whether it ends within a second: one that has ended does not read any more, and its pipe breaks first. */
+    /** Returns whether it exits within a second: an exiting process stops reading, and its pipe breaks first. */
     boolean endsSoon() throws InterruptedException {
         return Interrupts.aside(() -> process.waitFor(1, TimeUnit.SECONDS));
     }
 
-    /** Waits for its end, or for the task to be cancelled; gives its exit code. */
+    /** Waits until the process exits or the task is cancelled, and returns the exit code. */
     int await(TaskContext context) throws InterruptedException {
         Interrupts.aside(() -> awaitThreads(context));
         IOException failure = output.failure;
@@ -97,12 +97,12 @@ final class RunningProgram implements Closeable {
         return true;
     }
 
-    /** What it wrote; after its end. */
+    /** Returns its standard output; call after it has exited. */
     BufferedReader output() {
         return new BufferedReader(new InputStreamReader(file.input(), StandardCharsets.UTF_8));
     }
 
-    /** The end of what it complained of; after its end. */
+    /** Returns the tail of its standard error; call after it has exited. */
     String complaint() {
         return complaint.text();
     }
@@ -117,7 +117,10 @@ final class RunningProgram implements Closeable {
         cleanup.throwFailure();
     }
 
-    /** Copies what the program writes until it ends. Its thread writes, the task's thread reads after its end. */
+    /**
+     * Copies the program's output until it ends. Its own thread writes; the task's thread reads after that has
+     * finished.
+     */
     private final class Copier implements Closeable {
 
         private final InputStream from;
@@ -132,7 +135,7 @@ final class RunningProgram implements Closeable {
             thread.start();
         }
 
-        /** A program whose output nobody takes any more would wait for ever. */
+        /** Kills the program on failure, as it would block forever once its output is no longer read. */
         private void copy() {
             try {
                 from.transferTo(to);
@@ -142,7 +145,7 @@ final class RunningProgram implements Closeable {
             }
         }
 
-        /** Waits for the thread unless a process that got away still holds the other end. */
+        /** Waits for the thread, unless an escaped process still holds the other end of the pipe. */
         @Override
         public void close() throws IOException {
             try {

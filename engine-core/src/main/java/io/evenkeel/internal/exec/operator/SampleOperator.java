@@ -4,10 +4,11 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.record.Records;
 
 /**
- * The rows whose random number lies in a range: two operators with one seed and ranges that do not overlap share no row.
+ * Selects the rows whose random number is in a range: two operators with the same seed and disjoint ranges share no
+ * row.
  *
- * @param from the least number, 0 or more
- * @param to the number above the range, 1 or less
+ * @param from the inclusive lower bound, 0 or more
+ * @param to the exclusive upper bound, 1 or less
  */
 public record SampleOperator<T>(String name, double from, double to, long seed, RowOffsets places)
         implements DrawingOperator<T, T> {

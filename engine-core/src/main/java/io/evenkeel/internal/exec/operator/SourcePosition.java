@@ -3,27 +3,27 @@ package io.evenkeel.internal.exec.operator;
 import java.util.Optional;
 
 /**
- * From where a source is read the next time. It moves on together with the output of a job, or not at all: the output has the
- * name of the {@link #run} in its own commit, so that it can be asked whether the run is written where a program ended before
- * it could say so.
+ * The position at which the next read of a source starts. It advances atomically with a job's output: the output's
+ * commit includes the name of the {@link #run}, so the output can be asked whether the run was written if the program
+ * ended before recording that.
  *
  * <ol>
- *   <li>{@link #commitWith} notes which output decides
- *   <li>the output is committed, all at once, with the name of the run in it
- *   <li>{@link #moveOn} notes that it is
+ *   <li>{@link #commitWith} records which output decides
+ *   <li>the output is committed atomically, with the name of the run in it
+ *   <li>{@link #moveOn} records the commit
  * </ol>
  *
- * <p>Whoever starts after 1 and before 3 asks the output first. An output that keeps positions itself may do all three steps in
- * one transaction. Used at the driver only, by one thread at a time.
+ * <p>A program that starts after step 1 and before step 3 checks the output first. An output that stores positions
+ * itself may do all three steps in one transaction. Used at the driver only, by one thread at a time.
  */
 public interface SourcePosition {
 
-    /** What the program calls it, for messages. */
+    /** Returns its name in the program, for messages. */
     String name();
 
     /**
-     * Names the run in 36 letters, digits and hyphens at most. A run whose output could not be asked is done again under its name,
-     * and reads the same.
+     * Returns the run's name: at most 36 letters, digits and hyphens. A run whose output could not be checked is
+     * repeated under the same name, and reads the same rows.
      */
     String run();
 
@@ -38,7 +38,7 @@ public interface SourcePosition {
     /**
      * Called before the output can be committed.
      *
-     * @param place the directory in which the name of the run will stand; empty if only who writes the output can ask for it
+     * @param place the directory that will hold the name of the run; empty if only the output's writer can query it
      * @throws io.evenkeel.error.EngineException if another run has begun from the same position
      */
     void commitWith(Optional<String> place);

@@ -51,7 +51,7 @@ public final class ColumnRows {
     /** Creates the rows after the steps with the components that the sink reads; null if they are mapped. */
     private final @Nullable RowAssembler maker;
 
-    /** Is told how many rows {@link #push} passed on one at a time. */
+    /** Receives the number of rows that {@link #push} passed on one at a time. */
     private final IntConsumer pushed;
 
     /**

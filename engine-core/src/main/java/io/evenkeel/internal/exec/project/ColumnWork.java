@@ -66,7 +66,7 @@ public final class ColumnWork {
                 : Optional.empty();
     }
 
-    /** Returns whether it gives keys numbers instead of computing them. */
+    /** Returns whether it numbers keys instead of computing them. */
     public boolean numbersKeys() {
         return numbers != null;
     }

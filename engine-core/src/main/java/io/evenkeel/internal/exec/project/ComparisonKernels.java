@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Compares the words of numbers, dates, timestamps and decimals with a constant, and times with each other. A
- * comparison with a constant becomes the test whether a word lies in an interval, so that one loop serves all types.
- * The result for a null is undefined. Stateless.
+ * comparison with a constant becomes the test whether a word is in an interval, so that one loop serves all types. The
+ * result for a null is undefined. Stateless.
  */
 public final class ComparisonKernels {
 
@@ -104,7 +104,7 @@ public final class ComparisonKernels {
     }
 
     private static Optional<Kernel> ofDoubles(int column, double constant, int sides) {
-        boolean isNegated = (sides & UNORDERED) != 0; // NaNs lie outside every interval
+        boolean isNegated = (sides & UNORDERED) != 0; // NaNs are outside every interval
         int inside = (isNegated ? ~sides : sides) & ORDERED;
         if (inside == (BELOW | ABOVE)) {
             return Optional.empty();

@@ -28,7 +28,7 @@ abstract class FrameValues {
     }
 
     /** Returns the values of a call whose state {@link StateKind#isRemovable}. */
-    @SuppressWarnings("unchecked") // the inputs are what the user's types say
+    @SuppressWarnings("unchecked") // the inputs have the user's declared types
     static FrameValues of(WindowPartition partition, WindowCall.Aggregation call) {
         Combiner<?, ?> combiner = call.combiner();
         return combiner instanceof AllNumbers<?> numbers

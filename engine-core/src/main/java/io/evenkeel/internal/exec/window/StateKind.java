@@ -12,7 +12,7 @@ public enum StateKind {
     MEDIAN,
     /** The distinct values, which are counted. */
     DISTINCT,
-    /** The same without null. */
+    /** The distinct values except null. */
     DISTINCT_NOT_NULL,
     /** Quantiles, or several states of which one grows with the values. */
     LARGE,

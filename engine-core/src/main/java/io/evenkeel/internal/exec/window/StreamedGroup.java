@@ -51,7 +51,7 @@ final class StreamedGroup implements Records<Object> {
     private boolean isReturned;
     private boolean isClosed;
 
-    /** What reading has thrown. It fails the task even if the function catches it. */
+    /** The exception that reading threw. It fails the task even if the function catches it. */
     private @Nullable RuntimeException failure;
 
     /** @param grouping has no order if the values arrive in the right one */
@@ -124,7 +124,7 @@ final class StreamedGroup implements Records<Object> {
 
         private @Nullable Batch peekedBatch;
 
-        /** The fetch behind the last result of {@link #batches}, unless the values are buffered. */
+        /** The fetch underlying the last result of {@link #batches}, unless the values are buffered. */
         private @Nullable BatchSource latest;
 
         Values(int side) {

@@ -108,7 +108,7 @@ final class WindowPartition implements Closeable {
         return rows;
     }
 
-    /** Fails unless a range has as many rows as its summary says. */
+    /** Fails unless a range has as many rows as its summary reports. */
     static void requireCount(Segment segment, SortedRows rows) {
         if (rows.count() != segment.count()) {
             throw new IllegalStateException("range " + segment.range() + " has " + rows.count()

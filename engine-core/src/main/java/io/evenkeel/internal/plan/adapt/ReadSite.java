@@ -131,7 +131,7 @@ public record ReadSite(
                 nestedAt);
     }
 
-    /** Returns this site at another place in its stage. */
+    /** Returns this site at another position in its stage. */
     public ReadSite placed(int first, Optional<NodeId> node) {
         return new ReadSite(
                 first,

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.plan.adapt;
 
 /**
- * What a rule did about a read, or why it left it alone. Immutable.
+ * The change that a rule made to a read, or why it made none. Immutable.
  *
  * @param rule its name
- * @param applied whether the plan is another one since
- * @param change what is done now; what would have been done, if it was not applied
- * @param reason what was measured, or what forbids it
+ * @param applied whether it changed the plan
+ * @param change the change, or what it would have been if it was not applied
+ * @param reason the measurement behind the change, or what prevents it
  */
 public record RuleOutcome(String rule, boolean applied, String change, String reason) {
 

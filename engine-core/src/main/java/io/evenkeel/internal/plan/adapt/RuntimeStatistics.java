@@ -2,7 +2,10 @@ package io.evenkeel.internal.plan.adapt;
 
 import io.evenkeel.id.ShuffleId;
 
-/** What the driver knows when the inputs of a stage are complete. Confined to the thread that asks the rules. */
+/**
+ * The statistics that the driver has when the inputs of a stage are complete. Confined to the thread that runs the
+ * rules.
+ */
 public interface RuntimeStatistics {
 
     /** Returns the size of a complete shuffle. */

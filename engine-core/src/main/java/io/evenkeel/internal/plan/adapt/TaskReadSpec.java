@@ -26,7 +26,7 @@ public record TaskReadSpec(
         Map<NodeId, Map<Integer, List<TaskReadSpec>>> nested)
         implements Serializable {
 
-    /** Copies the shares. The map is shared by all tasks of a stage, and nobody writes to it. */
+    /** Copies the shares. The map is shared by all tasks of a stage, and is never modified. */
     public TaskReadSpec {
         shares = List.copyOf(shares);
     }

@@ -1,4 +1,4 @@
-/** How a stage's tasks read the shuffles before it: decided between map and reduce side, from what was measured. */
+/** Adaptive execution: decides from runtime statistics, between map and reduce side, how tasks read shuffles. */
 @NullMarked
 package io.evenkeel.internal.plan.adapt;
 
