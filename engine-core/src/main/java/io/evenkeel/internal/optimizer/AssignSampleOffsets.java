@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives each sampling operator the offset of every partition within its dataset, so that a seed selects the same rows for
- * any number of partitions. Sources know their offsets, and unique keys need none. Sorted and cached rows are counted
- * by a job, whose shuffle output or cache the action reuses. Results depend on the rule, so it cannot be turned off.
- * Thread-safe.
+ * Assigns each sampling operator the offset of every partition within its dataset, so that a seed selects the same rows
+ * for any number of partitions. Sources know their offsets, and unique keys need none. Sorted and cached rows are
+ * counted by a job, whose shuffle output or cache the action reuses. Results depend on the rule, so it cannot be turned
+ * off. Thread-safe.
  */
 final class AssignSampleOffsets implements Rule {
 

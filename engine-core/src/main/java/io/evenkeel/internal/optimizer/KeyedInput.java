@@ -8,7 +8,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 import java.util.Optional;
 
-/** Rows with the functions that give their keys and values, as an exchange or a map to pairs has them. Immutable. */
+/** Rows with the functions that extract their keys and values, as an exchange or a map to pairs has them. Immutable. */
 record KeyedInput(PlanNode rows, SerializableFunction<Object, Object> key, SerializableFunction<Object, Object> value) {
 
     /** Returns the input of such a node; empty for any other. */

@@ -133,7 +133,7 @@ public final class Materializations {
         return fillTemporary(cached) ? cached : rows;
     }
 
-    /** Whether a node is a temporary cache that has not been removed. */
+    /** Returns whether a node is a temporary cache that has not been removed. */
     public boolean isTemporary(PlanNode node) {
         return registered(node).isPresent();
     }
@@ -252,8 +252,8 @@ public final class Materializations {
     }
 
     /**
-     * Whether reading the rows again calls only pure functions. The program's own caches are trusted to hold their
-     * rows.
+     * Returns whether reading the rows again calls only pure functions. The program's own caches are trusted to hold
+     * their rows.
      *
      * @param acrossShuffles whether shuffles may run again, too
      */

@@ -62,7 +62,10 @@ public final class Optimizer {
         return apply(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
     }
 
-    /** Does the same for rows on which several jobs must agree. From then on all read the same shuffles, whatever is cached later. */
+    /**
+     * Prepares rows on which several jobs must agree. From then on all read the same shuffles, whatever is cached
+     * later.
+     */
     PlanNode fix(PlanNode plan) {
         PlanNode rows = execute(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));
         fixed.add(rows);

@@ -187,7 +187,7 @@ final class RequiredColumns {
         } else if (operator instanceof ReduceOperator.Join join) {
             PartsRead ofValues = ofRows.value();
             if (!join.type().givesPairs()) {
-                return side == 0 ? ofValues : PartsRead.NOTHING; // of the right rows only the keys count
+                return side == 0 ? ofValues : PartsRead.NOTHING; // only the keys of the right rows matter
             }
             return side == 0 ? ofValues.key() : ofValues.value();
         } else if (operator instanceof ReduceOperator.Group group) {

@@ -11,9 +11,9 @@ public final class PipeNode extends PlanNode {
     private final Determinism promise;
 
     /**
-     * Puts an operator on a node.
+     * Applies an operator to a node.
      *
-     * @param promise what the operator itself promises, given the same rows in the same order
+     * @param promise the operator's own determinism, given the same rows in the same order
      */
     public PipeNode(NodeId id, CallSite callSite, PlanNode input, Operator<?, ?> operator, Determinism promise) {
         super(id, callSite, List.of(input), input.partitions(), promise.and(input.determinism()));

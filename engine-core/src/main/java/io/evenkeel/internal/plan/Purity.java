@@ -28,15 +28,18 @@ public final class Purity {
 
     private Purity() {}
 
-    /** Whether a function, which may be composed by {@link Projections}, is deterministic and has no side effects. */
+    /**
+     * Returns whether a function, which may be composed by {@link Projections}, is deterministic and has no side
+     * effects.
+     */
     public static boolean isPure(Object function) {
         return Projections.userFunctions(function).stream()
                 .allMatch(part -> isPureAggregatorStep(part) || LambdaAnalyzer.isPure(part));
     }
 
     /**
-     * Whether a function is a lambda of the built-in aggregators that captures only pure functions. These lambdas modify
-     * nothing but their own partial results, which the analysis can't prove.
+     * Returns whether a function is a lambda of the built-in aggregators that captures only pure functions. These
+     * lambdas modify nothing but their own partial results, which the analysis can't prove.
      */
     private static boolean isPureAggregatorStep(Object function) {
         Class<?> type = function.getClass();
@@ -58,17 +61,17 @@ public final class Purity {
         }
     }
 
-    /** Whether such a function is pure and can't throw. */
+    /** Returns whether such a function is pure and can't throw. */
     public static boolean isRemovable(Object function) {
         return Projections.userFunctions(function).stream().allMatch(LambdaAnalyzer::isRemovable);
     }
 
-    /** Whether a function only takes pairs apart or puts them together. */
+    /** Returns whether a function only takes pairs apart or puts them together. */
     public static boolean callsNoUserFunction(Object function) {
         return Projections.userFunctions(function).isEmpty();
     }
 
-    /** Whether the functions that a node itself calls are pure; its inputs are not considered. */
+    /** Returns whether the functions that a node itself calls are pure; its inputs are not considered. */
     public static boolean hasPureFunctions(PlanNode node) {
         if (node instanceof PipeNode pipe) {
             return isPureOperator(pipe.operator());

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Translates between the public {@link ColumnType} and the {@link ValueType} of formats, and widens types. Stateless. */
 public final class ColumnTypes {
 
-    /** Also ends classes that contain themselves. */
+    /** Also bounds the recursion for classes that contain themselves. */
     private static final int MAX_DEPTH = 64;
 
     private static final List<Class<?>> INTEGERS = List.of(Byte.class, Short.class, Integer.class, Long.class);

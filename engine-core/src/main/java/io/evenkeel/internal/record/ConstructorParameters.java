@@ -87,7 +87,10 @@ final class ConstructorParameters {
                 || (setter != null && setter.getName().equals(name));
     }
 
-    /** The names from {@code @ConstructorProperties}, whose module may be missing, or from {@code -parameters}; else none. */
+    /**
+     * Returns the names from {@code @ConstructorProperties}, whose module may be missing, or from {@code -parameters};
+     * else none.
+     */
     private static List<String> declaredNames(Constructor<?> constructor) {
         for (Annotation annotation : constructor.getAnnotations()) {
             if (annotation.annotationType().getName().equals("java.beans.ConstructorProperties")) {
@@ -106,7 +109,7 @@ final class ConstructorParameters {
                 .toList();
     }
 
-    /** The fields and methods that each parameter is passed to; none if the class file cannot be read. */
+    /** Returns the fields and methods that each parameter is passed to; none if the class file cannot be read. */
     private static List<Set<String>> targets(Class<?> type, String descriptor) {
         Assignments assignments = new Assignments(type, descriptor);
         if (!MethodCode.visit(type, "<init>", descriptor, assignments)) {

@@ -15,7 +15,7 @@ public enum DataFormat {
     PARQUET("Parquet"),
     JDBC("a database");
 
-    /** Ends generic classes that contain ever longer instantiations of themselves. */
+    /** Bounds the recursion for generic classes that contain ever longer instantiations of themselves. */
     private static final int MAX_DEPTH = 64;
 
     private final String title;

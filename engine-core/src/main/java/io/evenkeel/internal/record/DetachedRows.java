@@ -9,7 +9,10 @@ public final class DetachedRows {
 
     private DetachedRows() {}
 
-    /** A row as it can be kept: itself, or a copy if it is detachable, or a pair or groups that hold something detachable. */
+    /**
+     * Returns a row that is safe to retain: the row itself, or a copy if it is detachable or is a pair or groups that
+     * hold a detachable value.
+     */
     @SuppressWarnings("NullAway") // a pair may hold nulls
     public static @Nullable Object detach(@Nullable Object row) {
         if (row instanceof Detachable detachable) {

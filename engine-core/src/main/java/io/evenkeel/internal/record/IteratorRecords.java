@@ -9,8 +9,8 @@ import java.util.Iterator;
 /**
  * The rows of an iterator.
  *
- * <p>Confined to the task's thread. Owns the iterator, where it can be closed, and what it reads from: both are closed once,
- * with the rows.
+ * <p>Confined to the task's thread. Owns the iterator, if it is closeable, and its source: both are closed once, with
+ * the rows.
  */
 public final class IteratorRecords<T> implements Records<T> {
 
@@ -19,12 +19,12 @@ public final class IteratorRecords<T> implements Records<T> {
     private Iterator<? extends T> rows;
     private Closeable source;
 
-    /** Rows that hold nothing to be closed. */
+    /** Creates rows without a source to close. */
     public IteratorRecords(Iterator<? extends T> rows) {
         this(rows, NOTHING);
     }
 
-    /** Rows that come from a source, which is closed with them. */
+    /** Creates rows whose source is closed with them. */
     public IteratorRecords(Iterator<? extends T> rows, Closeable source) {
         this.rows = rows;
         this.source = source;

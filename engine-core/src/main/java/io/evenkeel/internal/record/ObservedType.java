@@ -23,7 +23,7 @@ public record ObservedType(ColumnType type, boolean isGuess) implements Serializ
 
     static final ObservedType ANY = new ObservedType(ColumnType.ANY, false);
 
-    /** Ends objects that contain themselves. */
+    /** Bounds the recursion for objects that contain themselves. */
     private static final int MAX_DEPTH = 8;
 
     /** Returns the type of a value. */

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the properties of a row class. Those of a class that is no record are its instance fields that are not private or have an
- * accessor, followed by the other pairs of getter and setter in alphabetical order, and by private fields that a getter
- * of another name returns. Transient fields are none. Stateless.
+ * Finds the properties of a row class. Those of a class that is not a record are its instance fields that are not
+ * private or have an accessor, followed by the other pairs of getter and setter in alphabetical order, and by private
+ * fields that a getter of another name returns. Transient fields are excluded. Stateless.
  */
 final class PropertyFinder {
 
@@ -72,7 +72,7 @@ final class PropertyFinder {
         return member;
     }
 
-    /** The name of a property as accessors have it: {@code Active} for {@code active} and {@code isActive}. */
+    /** Returns the name of a property as used in accessors: {@code Active} for {@code active} and {@code isActive}. */
     static String stem(String name) {
         boolean hasPrefix = name.length() > 2 && name.startsWith("is") && Character.isUpperCase(name.charAt(2));
         return hasPrefix ? name.substring(2) : capitalized(name);
@@ -82,7 +82,7 @@ final class PropertyFinder {
         return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
     }
 
-    /** The class and its superclasses outside the JDK, from the top. */
+    /** Returns the class and its superclasses outside the JDK, from the top. */
     private static List<Class<?>> hierarchy(Class<?> type) {
         List<Class<?>> classes = new ArrayList<>();
         for (Class<?> each = type; each != null && !isOfJdk(each); each = each.getSuperclass()) {
@@ -197,7 +197,10 @@ final class PropertyFinder {
         }
     }
 
-    /** The name of a field, without an affix as in {@code _name}, {@code name_} or {@code mName} if its getter has none. */
+    /**
+     * Returns the name of a field, without an affix as in {@code _name}, {@code name_} or {@code mName} if its getter
+     * has none.
+     */
     private static String propertyName(Field field, List<Method> methods) {
         String bare = decapitalized(field.getName().replaceFirst("^_(?=.)|^m(?=\\p{Lu})|(?<=.)_$", ""));
         boolean hasAffix = Modifier.isPrivate(field.getModifiers())
@@ -217,7 +220,10 @@ final class PropertyFinder {
                 .orElse(null);
     }
 
-    /** The getter of a pair of accessors that pass a field on unchanged under another name, as {@code getActive} for {@code isActive}. */
+    /**
+     * Returns the getter of a pair of accessors that pass a field on unchanged under another name, as {@code getActive}
+     * for {@code isActive}.
+     */
     private static @Nullable Method plainGetter(Field field, List<Method> methods) {
         for (Method method : methods) {
             String stem = stemOfGetter(method);
@@ -252,7 +258,7 @@ final class PropertyFinder {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    /** As JavaBeans do it: {@code URL} stays as it is. */
+    /** Follows the JavaBeans rule: {@code URL} is unchanged. */
     private static String decapitalized(String name) {
         return name.length() > 1 && Character.isUpperCase(name.charAt(1))
                 ? name

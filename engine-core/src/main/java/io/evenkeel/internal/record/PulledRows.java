@@ -47,7 +47,7 @@ public final class PulledRows<T> implements Iterator<T> {
     }
 
     /** Lets a checked exception through where none is declared. */
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller says what the compiler is to believe
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller picks the thrown type
     public static <E extends Exception> E unchecked(Exception e) throws E {
         throw (E) e;
     }

@@ -50,7 +50,7 @@ public final class RowClass implements Serializable {
     /**
      * Describes a class.
      *
-     * @throws EngineException if it is no row class
+     * @throws EngineException if it is not a row class
      */
     public static RowClass of(Class<?> type) {
         return KNOWN.get(type);

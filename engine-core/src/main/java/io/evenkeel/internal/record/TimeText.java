@@ -12,7 +12,7 @@ import java.time.temporal.TemporalAccessor;
 public final class TimeText {
     private TimeText() {}
 
-    /** The text of a date or time. */
+    /** Formats a date or time. */
     public static String of(TemporalAccessor value) {
         String text = value.toString();
         boolean mayOmitSeconds = value instanceof LocalTime

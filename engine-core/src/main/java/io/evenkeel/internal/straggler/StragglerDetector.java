@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 public final class StragglerDetector {
 
-    /** Checks are about so far apart, within {@link #MAX_INTERVAL_ROWS}. */
+    /** Checks are about this far apart, within {@link #MAX_INTERVAL_ROWS}. */
     private static final long CHECK_NANOS = 200_000;
 
     private static final int MAX_INTERVAL_ROWS = 1 << 10;
@@ -26,7 +26,7 @@ public final class StragglerDetector {
 
     private static final long CHEAP_WINDOW_NANOS = 8_000_000;
 
-    /** So many remaining rows are worth a split before their cost is known. */
+    /** This many remaining rows are worth a split before their cost is known. */
     private static final long MANY_ROWS = 1 << 16;
 
     /** With two slots, only a task that has all of the input has twice the share of a slot. */
@@ -149,7 +149,9 @@ public final class StragglerDetector {
                 || (history.mayWait(point) && diagnose(true).isPresent());
     }
 
-    /** Tells the other tasks of the stage that wall time is no reason to analyse the functions after this point. */
+    /**
+     * Records for the other tasks of the stage that wall time is no reason to analyse the functions after this point.
+     */
     public void noteNoWaiting() {
         history.noteNoWaiting(point);
     }

@@ -4,15 +4,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/** Calls what needs more stack than an ordinary thread has, on a thread of its own. Stateless. */
+/** Runs code that needs more stack than an ordinary thread has, on a dedicated thread. Stateless. */
 final class LargeStack {
 
     private LargeStack() {}
 
     /**
-     * Waits for the end of the call. An interrupt of the waiting thread goes to the one that works.
+     * Waits for the call to finish. An interrupt of the waiting thread is forwarded to the worker thread.
      *
-     * @param bytes the size of the stack; only what is used of it takes memory
+     * @param bytes the stack size; only the used part takes memory
      */
     static <T> T call(long bytes, Supplier<T> work) {
         Thread caller = Thread.currentThread();

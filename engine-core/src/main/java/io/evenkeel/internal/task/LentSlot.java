@@ -63,7 +63,7 @@ public final class LentSlot implements RemoteSlots.Slot, SubtaskRun.Parent {
                 }
                 outputs.add(SubtaskMessages.encodeOutput(output, services.codecs()));
             });
-        } catch (Throwable e) { // the task runs the slice itself, and meets the failure if it is real
+        } catch (Throwable e) { // the task runs the slice itself, and hits the failure if it is real
             LoggerFactory.getLogger(LentSlot.class).debug("a subtask of {} has failed", work.attempt(), e);
             outputs.clear();
         } finally {

@@ -44,7 +44,7 @@ final class OpenedProgram {
             hasState |= !(value instanceof Record
                     || value instanceof Enum<?>
                     || ConstantClasses.isValue(value.getClass())
-                    || ConstantClasses.isHolder(value.getClass())); // what they hold is read, and looked at, itself
+                    || ConstantClasses.isHolder(value.getClass())); // their contents are checked separately
         }
     }
 

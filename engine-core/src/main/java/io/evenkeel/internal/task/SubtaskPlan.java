@@ -62,7 +62,7 @@ record SubtaskPlan(List<Integer> steps, boolean runsOutput, boolean waits, boole
         return Optional.of(new SubtaskPlan(steps, runsOutput, code.waits(), copiesRows));
     }
 
-    @SuppressWarnings("unchecked") // rows are what the user's types say
+    @SuppressWarnings("unchecked") // rows have the user's declared types
     static Operator<Object, Object> operator(StageProgram program, int step) {
         return (Operator<Object, Object>) ((Step.PipeStep) program.steps().get(step)).operator();
     }

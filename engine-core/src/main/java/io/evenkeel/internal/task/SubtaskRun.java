@@ -46,7 +46,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
     /** The memory of a subtask's map-side buffers, as a multiple of the limit for its output. */
     private static final int BUFFER_FACTOR = 4;
 
-    /** The task that subtasks belong to, or what stands for it on another executor. Thread-safe. */
+    /** The task that subtasks belong to, or its proxy on another executor. Thread-safe. */
     interface Parent {
 
         TaskAttemptId attempt();
@@ -64,7 +64,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
         void checkSubtaskCancelled();
     }
 
-    /** Rows that go on through the task. */
+    /** Rows that continue through the task. */
     record Rows(List<Object> rows) {}
 
     /** The action's answer for a slice. */
@@ -94,7 +94,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // rows are what the user's types say
+    @SuppressWarnings("unchecked") // rows have the user's declared types
     public void run(InputSlice slice, SubtaskPool.Output output) throws Exception {
         TaskMeter meter = new TaskMeter();
         OpenedProgram copy = opened != null && opened.startAgain() ? opened : task.copyOfProgram();

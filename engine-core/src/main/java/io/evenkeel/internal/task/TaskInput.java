@@ -28,7 +28,7 @@ public record TaskInput(Step.Place place, @Nullable TaskReadSpec read) {
         return new TaskInput(program.root(task.partition()), task.isPlain() ? null : task);
     }
 
-    /** Returns everything that a task may open, in the way of {@link StepOpener}. */
+    /** Returns everything that a task may open, as {@link StepOpener} would. */
     public static Set<TaskInput> all(StageProgram program, TaskReadSpec task) {
         Set<TaskInput> found = new LinkedHashSet<>();
         Deque<TaskInput> open = new ArrayDeque<>();

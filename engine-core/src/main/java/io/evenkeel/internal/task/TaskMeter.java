@@ -6,10 +6,10 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
 
-/** Measures where the time of a task goes, from its making on. Confined to the task's thread. */
+/** Measures where the time of a task goes, from the meter's creation. Confined to the task's thread. */
 final class TaskMeter {
 
-    /** Found once: looking for them takes longer than many a task. */
+    /** Cached, because looking them up takes longer than many tasks do. */
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
@@ -21,18 +21,18 @@ final class TaskMeter {
     private long runStartCpuNanos = startCpuNanos;
     private long resultNanos;
 
-    /** The program is read: the run begins. */
+    /** Marks the start of the run, after the program has been deserialized. */
     void runs() {
         runStartNanos = System.nanoTime();
         runStartCpuNanos = cpuNanos();
     }
 
-    /** Encoding the answer took so long. */
+    /** Adds time spent encoding the result. */
     void addResultNanos(long nanos) {
         resultNanos += nanos;
     }
 
-    /** The times until now. */
+    /** Returns the times so far. */
     TaskTimes times() {
         return new TaskTimes(
                 runStartNanos - startNanos,
@@ -50,7 +50,7 @@ final class TaskMeter {
                 : 0;
     }
 
-    /** Time all collectors took since the JVM began. */
+    /** Returns the total garbage collection time since the JVM started. */
     private static long gcMillis() {
         long sum = 0;
         for (GarbageCollectorMXBean collector : COLLECTORS) {

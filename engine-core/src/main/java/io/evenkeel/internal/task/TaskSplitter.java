@@ -40,12 +40,11 @@ import org.jspecify.annotations.Nullable;
 final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
 
     /*
-     * As in Dataflow's dynamic work rebalancing, a running task gives up the unread rest of its input. As in SkewTune, the
-     * rest is divided into consecutive slices whose outputs are concatenated, so the order is that of an unsplit task.
-     *
-     * Unlike in both, the slices stay part of the attempt: it takes their outputs, writes the one shuffle file, part file or
-     * cached block of its partition, and succeeds or fails as a whole. No other task can tell whether it was split, and a
-     * retry or a speculative copy may split elsewhere or not at all.
+     * As in Dataflow's dynamic work rebalancing, a running task gives up the unread rest of its input. As in SkewTune,
+     * the rest is divided into consecutive slices whose outputs are concatenated, so the order is that of an unsplit
+     * task.  Unlike in both, the slices stay part of the attempt: it takes their outputs, writes the one shuffle file,
+     * part file or cached block of its partition, and succeeds or fails as a whole. No other task can observe whether
+     * it was split, and a retry or a speculative copy may split elsewhere or not at all.
      */
 
     /** Longer pipelines are not split. They may need {@link PipedRows}' links, or a large stack. */
@@ -89,7 +88,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     }
 
     /**
-     * Puts operators on rows, with split points where they are row-wise. Closes the rows if that fails.
+     * Applies operators to rows, with split points where they are row-wise. Closes the rows if that fails.
      *
      * @param share as {@link RowSource#shareOf} returns it if the rows come straight from a source; otherwise negative
      * @param endsInOutput whether the stage's output reads the result

@@ -109,7 +109,7 @@ public final class AggregatedRows implements Records<Object> {
         aggregation.close();
     }
 
-    /** A result that downstream operators can process in columns. */
+    /** A result that downstream operators can process in columnar form. */
     private record Columns(HashAggregation aggregation) implements BatchSource {
 
         @Override

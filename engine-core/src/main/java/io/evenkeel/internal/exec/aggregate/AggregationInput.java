@@ -21,12 +21,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the key and value functions to rows and passes the results to a {@link HashAggregation}. Confined to the task's thread.
+ * Applies the key and value functions to rows and passes the results to a {@link HashAggregation}. Confined to the
+ * task's thread.
  *
- * <p>Rows in columns are evaluated a batch at a time. Single rows are buffered into batches if the combiner takes only primitives
- * from them. Otherwise each is aggregated before the next one is read: its value may be a reused object, and a failure of the
- * user's combiner must be reported with its own input row. Keys that are compared as objects are not buffered either, because
- * they are hashed faster than they are encoded.
+ * <p>Columnar rows are evaluated a batch at a time. Single rows are buffered into batches if the combiner takes only
+ * primitives from them. Otherwise each is aggregated before the next one is read: its value may be a reused object, and
+ * a failure of the user's combiner must be reported with its own input row. Keys that are compared as objects are not
+ * buffered either, because they are hashed faster than they are encoded.
  */
 class AggregationInput implements ColumnSink {
 
@@ -48,7 +49,7 @@ class AggregationInput implements ColumnSink {
 
     private @Nullable KeyChecksum checksum;
 
-    /** Whether the checksum has refused a batch of keys, so that rows are taken one by one. */
+    /** Whether the checksum has rejected a batch of keys, so that rows are processed one by one. */
     private boolean checksSingleRows;
 
     /** The type of {@link #keys} when {@link #buffers} was decided; null before the first single row. */

@@ -47,7 +47,7 @@ public final class CombinerInputs {
         return of(combiner).isEmpty() ? null : readers;
     }
 
-    /** Returns whether the combiner takes nothing but primitives from a value. */
+    /** Returns whether the combiner extracts only primitives from a value. */
     static boolean arePrimitive(List<Input> inputs) {
         return !inputs.isEmpty()
                 && inputs.stream().noneMatch(input -> input.kind() == Kind.OBJECT || input.kind() == Kind.LATE);
@@ -118,7 +118,7 @@ public final class CombinerInputs {
     }
 
     /** Returns an input for a number of the function's result, or of the value itself if the function is null. */
-    @SuppressWarnings("unchecked") // values are what the user's types say
+    @SuppressWarnings("unchecked") // values have the user's declared types
     private static Input number(
             SerializableToDoubleFunction<?> number, @Nullable SerializableFunction<Object, Object> function) {
         if (number instanceof MomentsCombiner.Summand) {

@@ -78,7 +78,7 @@ abstract class CombiningLoops {
     abstract int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception;
 
     /** The class that is copied for each combiner. */
-    @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants are as they were given
+    @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants keep their types
     static final class Template extends CombiningLoops {
         private static final LateValues LATE = TemplateClass.constant(MethodHandles.lookup(), 0, LateValues.class);
         private static final RowAssembler MAKE = LATE.maker();

@@ -54,7 +54,7 @@ public final class DistinctSet {
         return set;
     }
 
-    @SuppressWarnings("unchecked") // as it was put there
+    @SuppressWarnings("unchecked") // only this type is stored there
     private static Set<Object> others(Object[] set) {
         if (set[OTHERS] == null) {
             set[OTHERS] = new LinkedHashSet<>();

@@ -29,7 +29,7 @@ public final class GlobalAggregation implements ColumnSink {
     private final GroupedAccumulator<Object, Object> state;
     private boolean hasState;
 
-    /** Evaluates the inputs on rows like the last ones in columns; null before those. */
+    /** Evaluates the inputs on batches like the last one; null before the first batch. */
     private @Nullable Columns columns;
 
     @SuppressWarnings("ArrayRecordComponent") // a reused buffer

@@ -17,7 +17,7 @@ final class GroupRows {
 
     private static final int PAGE_BYTES = 1 << 18;
 
-    /** So much counts as a buffer of the operator: it is neither compacted nor accounted for. */
+    /** Up to this size counts as a buffer of the operator: it is neither compacted nor accounted for. */
     private static final long BUFFER_BYTES = 1 << 18;
 
     private static final int MAX_ROWS_PER_GROUP = 3;
@@ -38,7 +38,7 @@ final class GroupRows {
         this.codecs = codecs;
     }
 
-    /** Gives each row of a batch to a group. A lower group that has none yet gets an arbitrary one. */
+    /** Assigns each row of a batch to a group. A lower group that has none yet gets an arbitrary one. */
     void put(Batch batch, int[] targets) {
         if (type == null) {
             rewrite(batch.rowType());

@@ -215,7 +215,10 @@ public final class GroupTable {
         return merge(pairs, null, maxGroups);
     }
 
-    /** Does the same, and may use and modify {@code objects}, which are the decoded states unless they are null. */
+    /**
+     * Merges in the same way, and may use and modify {@code objects}, which are the decoded states unless they are
+     * null.
+     */
     @Nullable
     Batch merge(Batch pairs, @Nullable Object @Nullable [] objects, int maxGroups) throws Exception {
         Batch rest = pairs;

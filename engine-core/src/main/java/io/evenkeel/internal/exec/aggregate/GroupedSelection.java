@@ -23,8 +23,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value that a {@link Selection} keeps for each group. Of rows in columns only the ranks are created, and the winners
- * are copied column by column. Its states are batches of any row type.
+ * The value that a {@link Selection} keeps for each group. For columnar rows only the ranks are created, and the
+ * winners are copied column by column. Its states are batches of any row type.
  */
 @SuppressWarnings("NullAway") // values and ranks may be null
 final class GroupedSelection extends GroupedAccumulator<Object, Object> {
@@ -47,7 +47,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private final GroupRows stored;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
 
-    /** Winners that arrived as objects and are not stored yet. It also determines the type of those in columns. */
+    /** Winners that arrived as objects and are not stored yet. It also determines the type of columnar winners. */
     private final BatchBuilder pending;
 
     /** The groups of the pending objects, or of the winners of the current batch. */
@@ -59,7 +59,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private boolean[] hasWinner = {};
     private @Nullable BatchView view;
 
-    /** The loops for the last input in columns. */
+    /** The loops for the last columnar input. */
     private @Nullable RecordLoops loops;
 
     /** The last form of rows, the columns that their ranks read, and how they are copied; null if as objects. */
@@ -246,7 +246,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return withoutReplaced(count);
     }
 
-    /** Gives the new groups of a batch that are still empty their state. */
+    /** Initializes the state of a batch's new groups that are still empty. */
     private void storeNulls(int[] groups, int size) {
         if (!hadEmpty) {
             return;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HashAggregation implements MemoryConsumer, Closeable {
 
-    /** The place of the operator in a plan. */
+    /** The position of the operator in a plan. */
     enum Step {
         /** Turns rows into states before a shuffle. A key may be emitted several times. */
         PARTIAL,
@@ -53,7 +53,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** A table with fewer groups is not spilled unless they are large, so that recursion ends with any amount of memory. */
     private static final int MIN_SPILLED_GROUPS = 16;
 
-    /** The same for a flush, so that the partial step still reduces rows if it gets no memory. */
+    /** The corresponding minimum for a flush, so that the partial step still reduces rows if it gets no memory. */
     private static final int MIN_FLUSHED_GROUPS = 512;
 
     private static final long MIN_SPILLED_BYTES = 1 << 15;

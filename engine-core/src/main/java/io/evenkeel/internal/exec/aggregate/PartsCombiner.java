@@ -52,7 +52,7 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
     }
 
     @Override
-    @SuppressWarnings("unchecked") // as the parts have it
+    @SuppressWarnings("unchecked") // the type follows from the parts
     public GroupedAccumulator<V, Object[]> accumulator() {
         return (GroupedAccumulator<V, Object[]>) (GroupedAccumulator<?, ?>) accumulator(Combiner::accumulator);
     }

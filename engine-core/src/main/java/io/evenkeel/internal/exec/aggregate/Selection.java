@@ -57,7 +57,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
             implements Selection {
 
         /** Records of primitives are left out: they are stored in words anyway. */
-        @SuppressWarnings("unchecked") // values are what the user's types say
+        @SuppressWarnings("unchecked") // values have the user's declared types
         private static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
             Analysis analysis = LambdaAnalyzer.analyze(function, null);
             if (!analysis.isPure()
@@ -84,7 +84,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // the question is which argument it returns
+        @SuppressWarnings("ReferenceEquality") // only the identity of the returned argument matters
         public boolean replaces(Object candidate, Object best) throws Exception {
             return function.apply(best, candidate) != best;
         }

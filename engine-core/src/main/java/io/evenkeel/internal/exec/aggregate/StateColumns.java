@@ -135,7 +135,7 @@ final class StateColumns {
         Object apply(int row) throws Exception;
     }
 
-    /** Does the same for states that are objects, which it may retain and modify. */
+    /** Merges partial states that are objects, which it may retain and modify. */
     static void mergeObjects(GroupedAccumulator<Object, Object> states, int[] groups, int count, States partial)
             throws Exception {
         states.prefetch(groups, count);

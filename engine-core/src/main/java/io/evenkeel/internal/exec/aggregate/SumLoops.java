@@ -67,7 +67,7 @@ abstract class SumLoops {
     }
 
     /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
-    @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants are as they were given
+    @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants keep their types
     static final class Template extends SumLoops {
         private static final List<Sum> SUMS = TemplateClass.constant(MethodHandles.lookup(), 0, List.class);
         private static final int WIDTH = TemplateClass.constant(MethodHandles.lookup(), 1, Integer.class);

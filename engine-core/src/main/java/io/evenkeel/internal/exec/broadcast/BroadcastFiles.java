@@ -30,7 +30,7 @@ final class BroadcastFiles implements AutoCloseable {
     /** A value whose pieces are in a file, one after the other. */
     record Spilled(Path path, String codec, int rawLength, List<Extent> pieces) {}
 
-    /** The place of a {@link BroadcastChunk} in its file. */
+    /** The location of a {@link BroadcastChunk} in its file. */
     record Extent(long offset, int length, int rawLength, int checksum) {}
 
     BroadcastFiles(List<Path> roots, BlockFiles files) {

@@ -28,7 +28,7 @@ public final class TaskBroadcasts implements BroadcastLookup, AutoCloseable {
         return copy.value();
     }
 
-    /** The task has ended. Idempotent. */
+    /** Releases the values when the task has ended. Idempotent. */
     @Override
     public synchronized void close() {
         used.values().forEach(executor::release);

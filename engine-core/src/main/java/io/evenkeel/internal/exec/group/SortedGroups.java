@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class SortedGroups implements GroupCursor {
 
     /*
-     * The hashes whose pairs lie entirely within the sorters' current batches are grouped by a HashGroups, which also tells apart
-     * keys with equal hashes.
-     *
-     * The pairs of any other hash may be arbitrarily many. They nearly always have one key, whose values are copied to spillable
-     * lists. Further keys with that hash are numbered in the order of their first rows, and their pairs are sorted again, by that
-     * number instead of the hash. These are read in the same way before the next hash. Keys that do not fit into the table of numbers
-     * all get the highest label, and so come back in one more round. Every round emits its first key, whatever `equals` returns.
+     * The hashes whose pairs are entirely within the sorters' current batches are grouped by a HashGroups, which also
+     * distinguishes keys with equal hashes.  The pairs of any other hash may be arbitrarily many. They nearly always
+     * have one key, whose values are copied to spillable lists. Further keys with that hash are numbered in the order
+     * of their first rows, and their pairs are sorted again, by that number instead of the hash. These are read in the
+     * same way before the next hash. Keys that do not fit into the table of numbers all get the highest label, and so
+     * come back in one more round. Every round emits its first key, whatever `equals` returns.
      */
 
     private static final long UNNUMBERED = Long.MAX_VALUE;

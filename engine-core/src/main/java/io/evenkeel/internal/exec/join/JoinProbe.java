@@ -26,7 +26,7 @@ final class JoinProbe implements BatchSource {
     /** The group of the null key if it must not match, otherwise {@code NONE}. */
     private final int nullGroup;
 
-    /** Whether a group has had a match, at the index {@code group + 1}; null if the join does not ask. */
+    /** Whether a group has had a match, at the index {@code group + 1}; null if the join does not need this. */
     private final boolean @Nullable [] marks;
 
     /** The kinds of output that the current probe batch has yet to produce, the current one first. */

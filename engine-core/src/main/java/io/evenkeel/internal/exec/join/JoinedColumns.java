@@ -71,7 +71,7 @@ final class JoinedColumns {
         return new ColumnRows(loops, columns, size, null);
     }
 
-    /** Gives rows without a match the build position 0, whose values the flag hides. */
+    /** Assigns rows without a match the build position 0, whose values the flag hides. */
     private static void markMatches(int[] buildPositions, int size, long[] hasMatch) {
         for (int row = 0; row < size; row++) {
             hasMatch[row] = buildPositions[row] < 0 ? 0 : 1;

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes a {@link Lookup} in the middle of a pipeline, where the probe rows are neither stored nor serialised. A row that arrives as an
- * object is joined at once, since its producer may reuse it. Rows that arrive in columns go to a {@link ColumnProbe}. Confined to the
- * task's thread.
+ * Probes a {@link Lookup} in the middle of a pipeline, where the probe rows are neither stored nor serialised. A row
+ * that arrives as an object is joined at once, since its producer may reuse it. Columnar rows go to a
+ * {@link ColumnProbe}. Confined to the task's thread.
  */
 final class StreamingProbe {
     private final JoinSpec spec;

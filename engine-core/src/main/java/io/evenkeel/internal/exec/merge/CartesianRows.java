@@ -11,8 +11,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each row of one partition with each of another, as pairs. The right rows are computed once and kept. Confined to the
- * task's thread.
+ * Each row of one partition with each of another, as pairs. The right rows are computed once and buffered. Confined to
+ * the task's thread.
  */
 public final class CartesianRows implements Records<Object> {
 
@@ -21,7 +21,7 @@ public final class CartesianRows implements Records<Object> {
     private final TaskContext context;
     private @Nullable Object left;
 
-    /** The right rows that go with the left one from here on. */
+    /** The remaining right rows for the current left row. */
     private @Nullable Records<Object> reading;
 
     private CartesianRows(Records<Object> lefts, ReplayableRows rights, TaskContext context) {
@@ -30,7 +30,7 @@ public final class CartesianRows implements Records<Object> {
         this.context = context;
     }
 
-    /** Reads the right part as a whole, then opens the left one. */
+    /** Reads the right part completely, then opens the left one. */
     public static CartesianRows of(InputPartition left, InputPartition right, TaskContext context, SpillContext spills)
             throws Exception {
         ReplayableRows kept = ReplayableRows.of(right, context, spills);
@@ -71,7 +71,7 @@ public final class CartesianRows implements Records<Object> {
         return reading == null ? next() : reading;
     }
 
-    /** Goes on to the next left row; null at the end. */
+    /** Advances to the next left row; returns null at the end. */
     private @Nullable Records<Object> next() throws Exception {
         closeReading();
         if (rights.isEmpty() || !nextLeft()) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** One partition after the other; each is opened when the one before has come to its end. Confined to the task's thread. */
+/** Concatenates partitions; each is opened when the previous one has ended. Confined to the task's thread. */
 public final class ConcatenatedParts implements Records<Object> {
 
     private final Queue<InputPartition> left;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The rows of a collection, copied when the source is made and cut into slices. A task gets its own slice only.
+ * The rows of a collection, copied when the source is created and split into slices. A task gets its own slice only.
  * Immutable.
  */
 public final class CollectionSource<T> implements RowSource<T> {
@@ -21,7 +21,7 @@ public final class CollectionSource<T> implements RowSource<T> {
     private final int partitions;
     private final int rows;
 
-    /** Stays at the driver: a slice travels as the split of its task. */
+    /** Stays at the driver: a slice is sent as the split of its task. */
     private final transient List<EncodedRows> slices;
 
     private CollectionSource(int partitions, int rows, List<EncodedRows> slices) {
@@ -72,7 +72,7 @@ public final class CollectionSource<T> implements RowSource<T> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the slice holds what the collection held
+    @SuppressWarnings("unchecked") // the slice has the collection's element type
     public Records<T> open(Serializable split, TaskContext context) {
         List<T> slice = (List<T>) ((EncodedRows) split).decode(context.codecs());
         context.counters().addRead(slice.size(), 0);

@@ -10,7 +10,7 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 
-/** The rows that pass a test. */
+/** Emits the rows that satisfy a predicate. */
 public record FilterOperator<T>(SerializablePredicate<? super T> predicate) implements Operator<T, T> {
 
     @Override
@@ -38,7 +38,7 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
         return filtered(input, predicate);
     }
 
-    /** The rows that pass a test. */
+    /** Returns the rows that satisfy a predicate. */
     public static <T> Records<T> filtered(Records<T> input, SerializablePredicate<? super T> predicate) {
         return new Filtered<>(input, predicate);
     }
@@ -48,7 +48,7 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
         private final Records<T> input;
         private final SerializablePredicate<? super T> predicate;
 
-        /** Whether the row of the last pull went on to the sink. */
+        /** Whether the last pulled row was passed to the sink. */
         private boolean passed;
 
         Filtered(Records<T> input, SerializablePredicate<? super T> predicate) {

@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 
-/** An operator whose output is what one user function makes of each row, and which reads rows in no other way. */
+/** An operator whose output is the result of one user function for each row, and which reads rows in no other way. */
 public interface FunctionOperator<I, O> extends Operator<I, O> {
     /** Returns the function, whose first argument is the row. */
     Object function();

@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Keeps the end of what is written to it. Not thread-safe. */
+/** Retains the last bytes written to it. Not thread-safe. */
 final class LastBytes extends OutputStream {
 
     private final byte[] ring;
@@ -18,7 +18,7 @@ final class LastBytes extends OutputStream {
         ring[(int) (written++ % ring.length)] = (byte) value;
     }
 
-    /** The last bytes as text. */
+    /** Returns the last bytes as a string. */
     String text() {
         int length = (int) Math.min(written, ring.length);
         byte[] last = new byte[length];

@@ -11,7 +11,7 @@ import java.io.Serializable;
  */
 public interface Operator<I, O> extends Serializable {
 
-    /** Its name in plans, such as {@code map}. */
+    /** Returns its name in plans, such as {@code map}. */
     String name();
 
     /**
@@ -35,7 +35,7 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
-    /** Whether it calls no user function and has no side effect, so that running it again is unobservable. */
+    /** Returns whether it calls no user function and has no side effect, so that running it again is unobservable. */
     default boolean isBuiltInPure() {
         return false;
     }
@@ -67,6 +67,6 @@ public interface Operator<I, O> extends Serializable {
         return PartsRead.ALL;
     }
 
-    /** Puts the operator on top of its input; closing the result closes the input. */
+    /** Opens the operator on its input; closing the result closes the input. */
     Records<O> open(Records<I> input, TaskContext context) throws Exception;
 }

@@ -6,7 +6,7 @@ import io.evenkeel.operator.TaskContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An action whose answers are put together without regard to how many there are. Immutable. */
+/** An action whose results are combined independently of the number of partitions. Immutable. */
 record PartitionIndependent<T, R>(
         PartitionAction<T, R> action, @Nullable List<SerializableFunction<Object, Object>> readers)
         implements PartitionAction<T, R> {

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines that another program writes when it is given the rows as lines: one process for each partition, UTF-8. It
- * fails the task where it ends with another code than 0.
+ * Pipes the rows as UTF-8 lines through an external program, one process per partition, and emits its output lines. A
+ * nonzero exit code fails the task.
  */
 public record ProcessOperator<I>(List<String> command) implements Operator<I, String> {
 
@@ -39,7 +39,7 @@ public record ProcessOperator<I>(List<String> command) implements Operator<I, St
         return new Piped<>(input, program, context);
     }
 
-    /** Writes all rows, then reads what came back. Confined to the task's thread. */
+    /** Writes all rows, then reads the program's output. Confined to the task's thread. */
     private static final class Piped<I> implements Records<String> {
 
         private final Records<I> input;

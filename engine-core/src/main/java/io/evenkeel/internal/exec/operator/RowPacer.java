@@ -14,7 +14,7 @@ public final class RowPacer {
     /** The result of a check that need not be repeated. */
     public static final int NEVER = Integer.MAX_VALUE;
 
-    /** Decides whether the rows go on. */
+    /** Decides whether the rows continue. */
     @FunctionalInterface
     public interface Check {
 

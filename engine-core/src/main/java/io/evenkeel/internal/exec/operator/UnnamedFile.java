@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that loses its name as soon as it is open, so that nothing is left of it when the process is killed. Where a system can't
- * do that, the name goes when the last stream is closed, which a killed process does too. One thread may write while another reads.
+ * A file that is unlinked as soon as it is open, so that it disappears if the process is killed. On systems that cannot
+ * do that, it is deleted when the last stream is closed, which also happens when a process is killed. One thread may
+ * write while another reads.
  */
 final class UnnamedFile implements Closeable {
 
@@ -33,7 +34,7 @@ final class UnnamedFile implements Closeable {
         return output;
     }
 
-    /** Reads what was written, from the start. */
+    /** Returns a stream that reads the written bytes from the start. */
     InputStream input() {
         return input;
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from batches back to user functions. A {@link ColumnSink} gets the vectors, and any other sink gets row objects.
+ * Passes batches to user functions. A {@link ColumnSink} gets the vectors, and any other sink gets row objects.
  * Confined to the task's thread.
  */
 public final class BatchReader implements Records<Object> {

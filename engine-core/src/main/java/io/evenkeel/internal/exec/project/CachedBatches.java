@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedBatches {
 
-    /** The form of rows that are kept as objects. */
+    /** The form of rows that are stored as objects. */
     static final RowForm OPAQUE = new RowForm.Column(0, Object.class);
 
-    /** The number of rows from which a form is inferred. Fewer are kept as objects. */
+    /** The number of rows from which a form is inferred. Fewer are stored as objects. */
     private static final int SAMPLE_ROWS = 64;
 
     private final ObjectSizes sizes;
@@ -52,7 +52,9 @@ public final class CachedBatches {
     private @Nullable RowFilter filter;
     private final Vector picked = new Vector();
 
-    /** @param sizes measures the values that are kept as objects */
+    /**
+     * @param sizes measures the values that are stored as objects
+     */
     public CachedBatches(ObjectSizes sizes) {
         this.sizes = sizes;
         this.sampleSizes = new RowSizes(sizes);
@@ -84,7 +86,7 @@ public final class CachedBatches {
         }
     }
 
-    @SuppressWarnings("NullAway") // the form takes the row, also if that is null
+    @SuppressWarnings("NullAway") // the form accepts the row, even a null
     private void store(@Nullable Object row) {
         loops.store().store(row, writers, size++);
         if (size == Batch.MAX_ROWS) {

@@ -15,7 +15,10 @@ import java.util.Optional;
  */
 final class Prefilter {
 
-    /** So many batches are not examined after one that the marker refused, or in which it saved less than half of the calls. */
+    /**
+     * The number of batches to skip after one that the marker rejected, or in which it saved less than half of the
+     * calls.
+     */
     private static final int PAUSE_BATCHES = 32;
 
     private final Marker marker;

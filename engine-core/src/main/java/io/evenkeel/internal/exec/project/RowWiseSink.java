@@ -20,7 +20,7 @@ public final class RowWiseSink implements ColumnSink {
     private final Supplier<PartsRead> parts;
     private final @Nullable DynamicFilter filter;
 
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    @SuppressWarnings("unchecked") // rows have the user's declared types
     private RowWiseSink(
             Sink<?> sink,
             Function<ComponentReads, @Nullable BitSet> components,

@@ -45,7 +45,7 @@ public abstract sealed class StepSink implements ColumnSink {
     }
 
     /** Returns the sink with another row type. */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    @SuppressWarnings("unchecked") // rows have the user's declared types
     public static <T> Sink<T> typed(StepSink sink) {
         return (Sink<T>) (Sink<?>) sink;
     }
@@ -132,7 +132,7 @@ public abstract sealed class StepSink implements ColumnSink {
 
         private final SerializableFunction<Object, Object> function;
 
-        @SuppressWarnings("unchecked") // what flows is what the user's types say
+        @SuppressWarnings("unchecked") // rows have the user's declared types
         public Mapping(SerializableFunction<?, ?> function, ColumnSink next) {
             super(new RowWork.Step((SerializableFunction<Object, Object>) function, null), next);
             this.function = (SerializableFunction<Object, Object>) function;
@@ -155,7 +155,7 @@ public abstract sealed class StepSink implements ColumnSink {
 
         private final SerializablePredicate<Object> condition;
 
-        @SuppressWarnings("unchecked") // what flows is what the user's types say
+        @SuppressWarnings("unchecked") // rows have the user's declared types
         public Filtering(SerializablePredicate<?> condition, ColumnSink next) {
             super(new RowWork.Step(null, (SerializablePredicate<Object>) condition), next);
             this.condition = (SerializablePredicate<Object>) condition;

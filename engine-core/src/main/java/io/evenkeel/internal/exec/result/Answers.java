@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action's answer on its way to the driver. A list travels row by row, so that its rows share one codec; anything else
- * as a single row. Stateless.
+ * Encodes an action's result for transfer to the driver. A list is encoded row by row, so that its rows share one
+ * codec; anything else as a single row. Stateless.
  */
 public final class Answers {
 
@@ -34,7 +34,7 @@ public final class Answers {
         return new EncodedRows(DROPPED, 0, new byte[0]);
     }
 
-    /** The answer as the action gave it. */
+    /** Returns the result as the action produced it. */
     public static @Nullable Object decode(EncodedRows answer, CodecRegistry codecs) {
         if (answer.codec().equals(DROPPED)) {
             throw ResultBudget.ofAction("the action").heapIsFull();

@@ -16,13 +16,15 @@ public final class ResultBudget {
     private final HeapGuard guard = new HeapGuard();
     private long expectedBytes;
 
-    /** @param subject what messages call the result */
+    /**
+     * @param subject the name of the result in messages
+     */
     public ResultBudget(String subject, long driverHeapBytes) {
         this.subject = subject;
         this.driverHeapBytes = driverHeapBytes;
     }
 
-    /** The budget of an action, on the driver. */
+    /** Returns the budget of an action, on the driver. */
     public static ResultBudget ofAction(Object action) {
         return new ResultBudget("the result of " + action, Runtime.getRuntime().maxMemory());
     }

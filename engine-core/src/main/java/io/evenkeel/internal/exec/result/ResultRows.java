@@ -59,7 +59,7 @@ public final class ResultRows<T> extends AbstractList<T> {
         return bytes;
     }
 
-    /** The estimated heap bytes of the decoded rows; too low rather than too high. */
+    /** Returns the estimated heap bytes of the decoded rows; too low rather than too high. */
     public long decodedBytes() {
         long sum = 0;
         for (ByteReader in = new ByteReader(bytes); in.remaining() > 0; ) {

@@ -72,7 +72,7 @@ public final class ResultWriter<T> {
         return totalBytes + chunk.position();
     }
 
-    /** The rows that were added. Call it once. */
+    /** Returns the rows that were added. Call it once. */
     public List<T> finish() {
         endChunk();
         budget.allocate(totalBytes);
@@ -102,7 +102,7 @@ public final class ResultWriter<T> {
         chunkRows = 0;
     }
 
-    /** The heap bytes of the chunk's rows, extrapolated from its first row; too low rather than too high. */
+    /** Returns the heap bytes of the chunk's rows, extrapolated from its first row; too low rather than too high. */
     private long estimate(Codec<Object> current) {
         if (chunk.position() < MIN_SAMPLED_CHUNK_BYTES || firstRowBytes > MAX_SAMPLE_BYTES) {
             return 0;
@@ -110,7 +110,7 @@ public final class ResultWriter<T> {
         if (sizes == null) {
             sizes = new ObjectSizes();
         }
-        // What a second copy adds to the first leaves out what all rows share, such as cached boxes and singletons.
+        // The size that a second copy adds excludes objects that all rows share, such as cached boxes and singletons.
         Object one = current.read(new ByteReader(chunk.array()));
         Object other = current.read(new ByteReader(chunk.array()));
         long rowBytes = Math.max(0, sizes.of(new Object[] {one, other}) - sizes.of(new Object[] {one, null}));

@@ -48,7 +48,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
     /** The position of a row in its part takes this many bits, below those of the part. */
     private static final int POSITION_BITS = 44;
 
-    /** The place of a sampled row in the order, and the number of such rows. */
+    /** The position of a sampled row in the order, and the number of such rows. */
     private record Sample(long hash, @Nullable Object key, long peer, long weight) {}
 
     /** Returns the number of ranges beyond which a task would read more samples than rows. */
@@ -67,7 +67,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         return result != 0 || peers == Peers.TOGETHER ? result : Long.compare(peer, other.peer());
     }
 
-    /** The rows of a task's part, with their place in the order. Confined to the task's thread. */
+    /** The rows of a task's part, with their position in the order. Confined to the task's thread. */
     private final class Scan implements Closeable {
         private final BatchSource input;
         private final RowDecoder decoder;
@@ -110,7 +110,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             return order.keyOf(rows.apply(row));
         }
 
-        /** Returns the place of a row among its peers. Called once for each row. */
+        /** Returns the position of a row among its peers. Called once for each row. */
         long peer(int row) {
             if (peers == Peers.BY_ARRIVAL) {
                 return firstPosition + row;
@@ -197,7 +197,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             return samples;
         }
 
-        /** Returns the last place of each range but the last one. */
+        /** Returns the last position of each range but the last one. */
         private static List<Sample> bounds(List<Sample> sorted, int ranges) {
             long total = sorted.stream().mapToLong(Sample::weight).sum();
             List<Sample> bounds = new ArrayList<>();

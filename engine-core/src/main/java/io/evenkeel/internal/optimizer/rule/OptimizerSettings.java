@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which optimizer rules are on. Immutable. */
+/** The settings that enable optimizer rules. Immutable. */
 public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) implements Serializable {
 
     public static final Setting<Boolean> ENABLED =

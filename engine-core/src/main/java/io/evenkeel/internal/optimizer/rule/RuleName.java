@@ -16,7 +16,7 @@ public enum RuleName {
         this.displayName = displayName;
     }
 
-    /** The name that users write in settings. */
+    /** Returns the name that users write in settings. */
     public String displayName() {
         return displayName;
     }

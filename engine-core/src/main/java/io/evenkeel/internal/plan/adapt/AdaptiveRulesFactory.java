@@ -2,7 +2,7 @@ package io.evenkeel.internal.plan.adapt;
 
 import io.evenkeel.config.Configuration;
 
-/** Makes the rules of a session; found by {@code ServiceLoader}. Stateless. */
+/** Creates the rules of a session; found by {@code ServiceLoader}. Stateless. */
 public interface AdaptiveRulesFactory {
 
     /**

@@ -7,16 +7,17 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of a complete shuffle. Exact unless map outputs were recomputed: lost ones are subtracted by their compressed
- * sizes. Immutable by convention: nothing writes to the arrays.
+ * The size of a complete shuffle. Exact unless map outputs were recomputed: lost ones are subtracted by their
+ * compressed sizes. Immutable by convention: the arrays are never modified.
  *
  * @param maps how many maps wrote it
  * @param bytes bytes on disk per reducer
  * @param records records per reducer
  * @param keys the most frequent keys; of no records if keys were not sketched
- * @param mapRanges the limit on splitting if a part must be a range of whole map outputs; null if it can begin at any row
- * @param sizesByMap returns what the maps wrote for a reducer, to be called only while planning; null if the rules cannot choose the
- *     rows of a part
+ * @param mapRanges the limit on splitting if a part must be a range of whole map outputs; null if it can begin at any
+ *     row
+ * @param sizesByMap returns what the maps wrote for a reducer, to be called only while planning; null if the rules
+ *     cannot choose the     rows of a part
  */
 @SuppressWarnings("ArrayRecordComponent") // copied by the caller once, read by all rules
 public record ShuffleVolume(
