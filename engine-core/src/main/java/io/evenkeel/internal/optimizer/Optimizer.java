@@ -63,8 +63,8 @@ public final class Optimizer {
     }
 
     /**
-     * Prepares rows on which several jobs must agree. From then on all read the same shuffles, whatever is cached
-     * later.
+     * Works like the previous method, for rows on which several jobs must agree. From then on all read the same
+     * shuffles, whatever is cached later.
      */
     PlanNode fix(PlanNode plan) {
         PlanNode rows = execute(List.of(useCachedData), plan, new Request(null, PartitionVisibility.NUMBERS, false));

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The programs of one executor's finished tasks, for reuse by later tasks of the same stage: deserializing one takes as
- * long as many small tasks do. Each serves one task at a time. They are weakly referenced, so this class does not keep
+ * The programs of one executor's finished tasks, for reuse by later tasks of the same stage: deserializing one can take
+ * as long as a small task. Each serves one task at a time. They are weakly referenced, so this class does not keep
  * captured objects from being garbage collected.
  *
  * <p>Thread-safe: one lock.

@@ -9,7 +9,7 @@ import java.util.List;
 /** Measures where the time of a task goes, from the meter's creation. Confined to the task's thread. */
 final class TaskMeter {
 
-    /** Cached, because looking them up takes longer than many tasks do. */
+    /** Cached, because looking them up can take longer than a task. */
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
