@@ -27,7 +27,10 @@ public final class DeserializedRows implements BatchSource {
         this.codecs = codecs;
     }
 
-    /** Returns the rows of serialised batches, and takes these over. Columns that no function reads are not decoded. */
+    /**
+     * Returns the rows of serialised batches, and takes ownership of them. Columns that no function reads are not
+     * decoded.
+     */
     public static Records<Object> of(SerializedBatches input, CodecRegistry codecs) {
         return new BatchReader(new DeserializedRows(input, codecs), true);
     }

@@ -16,7 +16,7 @@ final class ListedChunks implements SerializedBatches {
         this(chunks, () -> {});
     }
 
-    /** Closes something with the chunks, whose close is idempotent. */
+    /** @param onClose is closed with the chunks; its close must be idempotent */
     ListedChunks(List<SerializedBatch> chunks, Closeable onClose) {
         this.chunks = chunks;
         this.onClose = onClose;

@@ -16,7 +16,7 @@ final class CheckpointRows implements Records<Object> {
     private Codec<Object> codec;
     private int remaining;
 
-    /** Takes over the chunks. */
+    /** Takes ownership of the chunks. */
     CheckpointRows(CheckpointChunks chunks, CodecRegistry codecs) {
         this.chunks = chunks;
         this.codecs = codecs;

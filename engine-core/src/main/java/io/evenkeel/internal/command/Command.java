@@ -9,22 +9,25 @@ import java.util.Map;
  */
 public interface Command {
 
-    /** What it is called by on the command line: lower-case words joined by hyphens. */
+    /** Returns the name on the command line: lower-case words joined by hyphens. */
     String name();
 
-    /** One line that says what it does. */
+    /** Returns a one-line description. */
     String summary();
 
     /**
-     * Runs it to its end. It answers {@code --help} itself, reports its errors on {@link CommandStreams#err()} and
-     * leaves the streams open.
+     * Runs the command to completion. It handles {@code --help} itself, reports its errors on
+     * {@link CommandStreams#err()} and leaves the streams open.
      *
-     * @param arguments what follows the name, as it was written
+     * @param arguments the arguments after the name, verbatim
      * @return the exit code of the process: 0 done, 1 failed, 2 wrong usage or input, others as the command documents
      */
     int run(List<String> arguments, CommandStreams streams);
 
-    /** Whether the launcher resolves settings for it, and consumes {@code --conf} and {@code --properties-file} to do so. */
+    /**
+     * Returns whether the launcher resolves settings for it, and consumes {@code --conf} and {@code --properties-file}
+     * to do so.
+     */
     default boolean usesSettings() {
         return false;
     }

@@ -4,7 +4,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 
 /**
- * What a command reads from and writes to. The owner flushes and closes the streams.
+ * The standard streams of a command. The owner flushes and closes the streams.
  *
  * @param in standard input
  * @param out the command's result, in UTF-8
@@ -14,7 +14,7 @@ import java.io.PrintStream;
  */
 public record CommandStreams(InputStream in, PrintStream out, PrintStream err, boolean terminal, int columns) {
 
-    /** Refuses widths below one. */
+    /** Rejects widths below one. */
     public CommandStreams {
         if (columns < 1) {
             throw new IllegalArgumentException("columns must be at least 1: " + columns);

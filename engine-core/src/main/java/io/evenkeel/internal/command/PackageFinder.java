@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 public interface PackageFinder {
 
     /**
-     * The jars of the packages and of all that they need, in the order of a class path; fetched if this machine lacks
-     * them.
+     * Returns the jars of the packages and their transitive dependencies in class path order, fetching missing ones.
      *
      * @param packages {@code group:artifact:version}
-     * @param excluded {@code group:artifact} of what is left out with all that only it needs; a star stands for any
-     * @param repositories addresses to look in after those of Maven's settings
-     * @param progress told what is fetched
-     * @throws IllegalArgumentException if something is not written as above
-     * @throws IOException if something can't be found or fetched; the message says what and where
+     * @param excluded {@code group:artifact} of artifacts to exclude, with the dependencies that only they need; a star
+     *     is a wildcard
+     * @param repositories URLs to search after those in Maven's settings
+     * @param progress receives a message for each download
+     * @throws IllegalArgumentException if an argument does not have the syntax above
+     * @throws IOException if an artifact can't be found or fetched; the message names it and the location
      */
     List<Path> find(List<String> packages, List<String> excluded, List<String> repositories, Consumer<String> progress)
             throws IOException;

@@ -1,4 +1,4 @@
-/** Subcommands of the command line that a module brings along: the launcher finds them as services. */
+/** Subcommands of the command line that a module provides: the launcher finds them as services. */
 @NullMarked
 package io.evenkeel.internal.command;
 

@@ -12,28 +12,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something thrown by a program's own code, with all that people are told of it. The methods of an exception are the
- * program's code, too: they may fail, take long, or name causes without end. So they are called here, once, on the thread of
- * the code that threw. Immutable.
+ * An exception thrown by user code, with everything that is reported about it. An exception's methods are user code
+ * too: they may throw, be slow, or return an endless cause chain. They are therefore called here, once, on the thread
+ * that threw. Immutable.
  *
- * @param thrown as it came; only its class may be asked anywhere else
- * @param text what {@link Throwable#toString} gives, or why it gives nothing
- * @param message the same for {@link Throwable#getMessage}; the class's name where there is none
- * @param stackTrace as the JVM prints it, cut where it is very long
- * @param printable the same failure for anybody to print: itself, or a copy where a method of it fails
+ * @param thrown the original exception; other code may only query its class
+ * @param text the result of {@link Throwable#toString}, or the reason why it is unavailable
+ * @param message the same for {@link Throwable#getMessage}; the class name if there is no message
+ * @param stackTrace as the JVM prints it, truncated if very long
+ * @param printable an equivalent that is safe to print: the original, or a copy if one of its methods fails
  */
 public record Thrown(Throwable thrown, String text, String message, String stackTrace, Throwable printable) {
 
-    /** Stack traces are cut after so many characters. */
+    /** Stack traces are truncated to this many characters. */
     private static final int MAX_TRACE = 1 << 18;
 
-    /** What prints more than this has causes without end. */
+    /** A longer stack trace is assumed to have an endless cause chain. */
     private static final int MAX_PRINTED = 1 << 23;
 
-    /** How far causes are followed. */
+    /** The maximum depth to which causes are followed. */
     private static final int MAX_CAUSES = 100;
 
-    /** Asks a failure for everything; never fails. */
+    /** Returns the captured details of an exception; never throws. */
     public static Thrown of(Throwable thrown) {
         String text = textOf(thrown);
         Trace trace = new Trace();
@@ -45,7 +45,7 @@ public record Thrown(Throwable thrown, String text, String message, String stack
         return new Thrown(thrown, text, messageOf(thrown), trace.text(), printable);
     }
 
-    /** What {@link Throwable#toString} gives; never fails, also where there is nothing. */
+    /** Returns the result of {@link Throwable#toString}; never throws, even for null. */
     public static String textOf(@Nullable Throwable thrown) {
         if (thrown == null) {
             return "null";
@@ -71,7 +71,7 @@ public record Thrown(Throwable thrown, String text, String message, String stack
         return thrown.getClass().getName() + " (its message can't be read: " + reason(problem) + ")";
     }
 
-    /** Failures of the JDK and of the engine can be asked for their text; others might fail in their turn. */
+    /** Returns the text of a JDK or engine exception, and only the class name of others, which might throw again. */
     private static String reason(Throwable problem) {
         boolean canBeAsked = problem.getClass() == EngineException.class
                 || problem.getClass().getClassLoader() == null;
@@ -79,14 +79,14 @@ public record Thrown(Throwable thrown, String text, String message, String stack
     }
 
     /**
-     * A failure and its causes, from the outside in, without what comes round again or lies very deep. Whoever looks at causes
-     * asks for them here: in a program's exceptions they may go round in a circle, or never end.
+     * Returns an exception and its causes, outermost first, up to a repetition or the depth limit. All code that walks
+     * causes must use this, because the cause chain of a user exception may be cyclic or endless.
      */
     public static List<Throwable> causes(Throwable thrown) {
         return chain(thrown, Throwable::getCause);
     }
 
-    /** The same by another way from one failure to the next, such as {@link java.sql.SQLException#getNextException}. */
+    /** Returns the same for another link between exceptions, such as {@link java.sql.SQLException#getNextException}. */
     public static <T extends Throwable> List<T> chain(T first, Function<T, @Nullable T> next) {
         Set<T> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<T> chain = new ArrayList<>();
@@ -96,7 +96,7 @@ public record Thrown(Throwable thrown, String text, String message, String stack
             try {
                 link = next.apply(link);
             } catch (Throwable e) {
-                return chain; // a cause that can't be asked for is none
+                return chain; // a cause that cannot be read ends the chain
             }
         }
         return chain;
@@ -111,7 +111,7 @@ public record Thrown(Throwable thrown, String text, String message, String stack
         return copy;
     }
 
-    /** Stands for a failure whose own methods fail. */
+    /** A substitute for an exception whose own methods fail. */
     private static final class Copy extends RuntimeException {
 
         Copy(Throwable failing, @Nullable Throwable cause) {
@@ -126,19 +126,19 @@ public record Thrown(Throwable thrown, String text, String message, String stack
         }
 
         @Override
-        @SuppressWarnings("OverrideThrowableToString") // the message begins with the class that it stands for
+        @SuppressWarnings("OverrideThrowableToString") // the message begins with the original class name
         public String toString() {
             return String.valueOf(getMessage());
         }
     }
 
-    /** Keeps the beginning of what is printed, and ends what has no end. */
+    /** Retains the start of the printed trace, and aborts an endless one. */
     private static final class Trace extends Writer {
 
         private final StringBuilder text = new StringBuilder();
         private int printed;
 
-        /** Whether all of it could be printed. */
+        /** Returns whether the whole trace could be printed. */
         boolean print(Throwable thrown) {
             text.setLength(0);
             printed = 0;

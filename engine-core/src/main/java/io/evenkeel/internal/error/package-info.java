@@ -1,4 +1,4 @@
-/** What failures of the program's own code do to the engine, and what they don't. */
+/** Isolates the engine from exceptions and interrupts in user code. */
 @NullMarked
 package io.evenkeel.internal.error;
 

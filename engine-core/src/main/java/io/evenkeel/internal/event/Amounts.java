@@ -10,7 +10,7 @@ final class Amounts {
 
     private Amounts() {}
 
-    /** {@code 1 task}, {@code 3 tasks}. */
+    /** Returns a count with its noun, such as {@code 1 task} or {@code 3 tasks}. */
     static String counted(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }

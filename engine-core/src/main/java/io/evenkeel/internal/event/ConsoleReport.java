@@ -116,7 +116,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
             String key = slowest.found(found);
             StageProgress stage = running.get(found.writer());
             String writer = stage == null ? found.writer().toString() : stage.label();
-            // A loop finds the same keys again and again.
+            // An iterative job finds the same keys repeatedly.
             if (level != ConsoleSettings.Level.SUMMARY
                     && hotStages.size() < MOST_HOT_KEYS
                     && hotStages.add(stage == null ? writer : stage.name())) {

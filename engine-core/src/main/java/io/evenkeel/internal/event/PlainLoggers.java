@@ -19,8 +19,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Writes warnings and errors to standard error, for programs that have chosen no logging: SLF4J would complain of that, and then drop
- * them. Thread-safe.
+ * Writes warnings and errors to standard error, for programs that have chosen no logging: SLF4J would print a warning
+ * and drop them. Thread-safe.
  */
 public final class PlainLoggers implements SLF4JServiceProvider {
 

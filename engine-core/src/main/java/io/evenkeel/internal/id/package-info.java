@@ -1,4 +1,4 @@
-/** Names of things that only the engine names. */
+/** Identifiers that are internal to the engine. */
 @NullMarked
 package io.evenkeel.internal.id;
 

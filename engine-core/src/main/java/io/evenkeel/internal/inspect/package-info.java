@@ -1,4 +1,4 @@
-/** The commands that look at data without a program: {@code show} and {@code shell}. */
+/** The commands that inspect data without a program: {@code show} and {@code shell}. */
 @NullMarked
 package io.evenkeel.internal.inspect;
 

@@ -34,7 +34,10 @@ public final class HeapGuard {
     /** Usage below which nothing else is checked. */
     private static final double NEARLY_FULL = 0.75;
 
-    /** A stall is so many collections, taking this share of the time, while the structure grows by less than 1/64 of the heap. */
+    /**
+     * A stall is this many collections, taking this share of the time, while the structure grows by less than 1/64 of
+     * the heap.
+     */
     private static final int STALL_COLLECTIONS = 6;
 
     private static final double STALL_TIME_SHARE = 0.95;

@@ -61,7 +61,7 @@ public final class MemoryManager {
     /** Set once, before tasks run. */
     private volatile int forcedSpillInterval;
 
-    /** Memory on the heap for execution only. */
+    /** Creates a manager with on-heap execution memory only. */
     public MemoryManager(long executionBytes) {
         this(PoolLayout.ofExecution(executionBytes), PoolLayout.EMPTY);
     }

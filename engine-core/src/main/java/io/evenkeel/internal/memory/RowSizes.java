@@ -32,7 +32,7 @@ public final class RowSizes {
         this.sizes = sizes;
     }
 
-    /** Takes another row into account. */
+    /** Adds a row to the estimate. */
     public void add(@Nullable Object row) {
         long flat = ObjectSizes.flat(row);
         if (flat >= 0) {

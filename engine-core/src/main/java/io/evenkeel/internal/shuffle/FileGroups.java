@@ -16,9 +16,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file groups of one executor: sets of data files, one for each reducer of a shuffle, that the map tasks of this
- * shuffle append to one after the other. A task leases a group for itself; so there get as many as tasks write at a time,
- * one for each core slot, however many tasks there are. The files go with the last output in them.
+ * The file groups of one executor. A group is a set of data files, one per reducer of a shuffle, to which that
+ * shuffle's map tasks append in turn. A task leases a group exclusively, so there is one group per concurrent writer
+ * (task slot), regardless of the number of tasks. The files are deleted with their last output.
  *
  * <p>Thread-safe: one lock; files are deleted outside of it.
  */
@@ -41,7 +41,7 @@ public final class FileGroups {
         this.files = files;
     }
 
-    /** Gives a task a group that nobody else writes to. The task gives it back by {@link Lease#commit} or {@link Lease#abort}. */
+    /** Returns an exclusive lease on a group. The task ends it with {@link Lease#commit} or {@link Lease#abort}. */
     public Lease lease(ShuffleSpec spec) throws IOException {
         int number;
         synchronized (this) {
@@ -61,7 +61,7 @@ public final class FileGroups {
     }
 
     /**
-     * Forgets a committed output, whose index is gone; with the last one its group's files are deleted.
+     * Unregisters a committed output whose index was deleted. Removing a group's last output deletes its files.
      *
      * @return false if no group has it
      * @throws IOException if a file could not be deleted
@@ -82,7 +82,7 @@ public final class FileGroups {
         return true;
     }
 
-    /** How many groups hold outputs or wait for a task. */
+    /** Returns the number of groups that hold outputs or are idle. */
     public synchronized int size() {
         List<FileGroup> all = new ArrayList<>(byOutput.values());
         idle.values().forEach(all::addAll);
@@ -135,7 +135,7 @@ public final class FileGroups {
         }
     }
 
-    /** One file per reducer. Guarded by the lock, but for the lengths, which are the leasing task's. */
+    /** One file per reducer. Guarded by the lock, except for the lengths, which belong to the leasing task. */
     private static final class FileGroup {
 
         private final ShuffleSpec spec;
@@ -150,7 +150,7 @@ public final class FileGroups {
             this.lengths = new long[spec.reducers()];
         }
 
-        /** Whether nobody has removed its files; one stands for all. */
+        /** Returns whether its files still exist; checks only one of them. */
         boolean isThere() {
             for (int reducer = 0; reducer < lengths.length; reducer++) {
                 if (lengths[reducer] > 0) {
@@ -161,7 +161,7 @@ public final class FileGroups {
         }
     }
 
-    /** A group in the hands of one task. Confined to the task's thread; ends once. */
+    /** One task's exclusive use of a group. Confined to the task's thread; can be ended only once. */
     public final class Lease {
 
         private final FileGroup group;
@@ -175,16 +175,16 @@ public final class FileGroups {
             return group.family;
         }
 
-        /** How many bytes of a reducer's file belong to outputs that others committed; 0 if there is no file yet. */
+        /** Returns the committed length of a reducer's file in bytes; 0 if there is no file yet. */
         public long length(int reducer) {
             return group.lengths[reducer];
         }
 
         /**
-         * Gives the group back with a committed output in it.
+         * Releases the group with a committed output in it.
          *
          * @param indexFile the output's index
-         * @param lengths how long each reducer's file is now
+         * @param lengths the new length of each reducer's file
          */
         public void commit(String indexFile, long[] lengths) {
             end();
@@ -197,11 +197,11 @@ public final class FileGroups {
         }
 
         /**
-         * Gives the group back without an output.
+         * Releases the group without an output.
          *
-         * @param isClean whether its files are as long as they were when it was leased: one that has bytes left behind the
-         *     outputs is not appended to any more
-         * @throws IOException if the group holds nothing, and a file of it could not be deleted
+         * @param isClean whether the files have the same lengths as when leased; a group with leftover bytes after its
+         *     outputs is not appended to again
+         * @throws IOException if the group has no outputs and one of its files could not be deleted
          */
         public void abort(boolean isClean) throws IOException {
             end();

@@ -8,14 +8,15 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * What a map task counted while it wrote. Only the driver needs it; readers get the {@link MapStatus}. Immutable by
- * convention: nothing writes to the arrays.
+ * The statistics that a map task collected while writing. Only the driver needs it; readers get the {@link MapStatus}.
+ * Immutable by convention: nothing writes to the arrays.
  *
  * @param reducerBytes bytes on disk per reducer
  * @param reducerRecords records per reducer
- * @param keys the most frequent keys; of no records if keys were not sketched
+ * @param keys the most frequent keys; empty if keys were not sketched
  * @param names the keys that may turn out to be hot, as strings, by their hash
- * @param routingChecksum the task's {@link io.evenkeel.internal.shuffle.sketch.RoutingChecksum}; 0 if no value decides a reducer
+ * @param routingChecksum the task's {@link io.evenkeel.internal.shuffle.sketch.RoutingChecksum}; 0 if no value decides
+ *     a reducer
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over once, at task end; copying a million longs would be waste
 public record MapStatistics(

@@ -9,14 +9,14 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * What the driver keeps of a committed map output. Immutable.
+ * The driver's record of a committed map output. Immutable.
  *
  * @param shuffle the exchange it belongs to
- * @param map whose output it is
+ * @param map the map task that produced it
  * @param attempt the attempt that wrote it
- * @param executor where it lies
+ * @param executor the executor that stores it
  * @param indexFile path of its index file there
- * @param indexChecksum checksum of the index, to notice a swapped file
+ * @param indexChecksum checksum of the index, to detect a swapped file
  * @param layouts how its records are encoded: each layout that a record was written in
  * @param sizes bytes per reducer, in compressed form
  */

@@ -12,12 +12,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much an executor's shuffle files may hold before chunks are compressed. What fits into the page cache is written
- * and read at the speed of memory, several times as fast as a chunk is compressed; what doesn't waits for a disk, and the
- * fewer bytes the better.
+ * The number of bytes that an executor's shuffle files may hold before chunks are compressed. Data that fits in the
+ * page cache is written and read at memory speed, several times faster than compression. Beyond that, I/O is disk-bound
+ * and fewer bytes are better.
  *
- * <p>Thread-safe. Tasks that write at the same time know of each other's bytes only when they are committed, so each
- * takes the others to have written as much as itself.
+ * <p>Thread-safe. Concurrent tasks see each other's bytes only after commit, so each assumes that the others have
+ * written as much as it has.
  */
 public final class RawQuota {
 
@@ -46,13 +46,15 @@ public final class RawQuota {
 
     private final int writers;
 
-    /** Enough for most jobs, until it is known how much there is. */
+    /** The quota; until the machine's memory is known, a lower bound that suffices for most jobs. */
     private volatile long bytes;
 
-    /** Tells how much there is, which takes longer than a small job; null once it is known, which is after {@link #bytes} is set. */
+    /**
+     * Computes the real quota, which takes longer than a small job. Set to null after {@link #bytes} has the result.
+     */
     private volatile @Nullable LongSupplier all;
 
-    /** The sum of {@link #byOutput}, changed inside of its atomic operations: so it is never less than nothing. */
+    /** The sum of {@link #byOutput}, updated inside its atomic operations so that it is never negative. */
     private final AtomicLong live = new AtomicLong();
 
     private final Map<String, Long> byOutput = new ConcurrentHashMap<>();
@@ -63,25 +65,25 @@ public final class RawQuota {
         this.all = all;
     }
 
-    /** Everything is compressed. */
+    /** Returns a quota of zero: everything is compressed. */
     public static RawQuota none() {
         return ofBytes(0, 1);
     }
 
     /**
-     * One of a number of bytes.
+     * Returns a quota of a fixed size.
      *
-     * @param writers how many tasks write at the same time
+     * @param writers the number of tasks that write concurrently
      */
     public static RawQuota ofBytes(long bytes, int writers) {
         return new RawQuota(bytes, writers, null);
     }
 
     /**
-     * What the settings say for this machine.
+     * Returns the configured quota for this machine.
      *
-     * @param executors how many share the machine
-     * @param writers how many tasks of one executor write at the same time
+     * @param executors the number of executors that share the machine
+     * @param writers the number of tasks of one executor that write concurrently
      */
     public static RawQuota from(Configuration configuration, int executors, int writers) {
         double fraction = configuration.get(ABOVE) / executors;
@@ -89,22 +91,22 @@ public final class RawQuota {
             case TRUE -> none();
             case FALSE -> ofBytes(Long.MAX_VALUE, writers);
             case AUTO -> {
-                // no heap is larger than the machine
+                // the heap size is a lower bound for the machine's memory
                 long ofHeap = (long) (fraction * Runtime.getRuntime().maxMemory());
                 yield new RawQuota(ofHeap, writers, () -> (long) (fraction * machineBytes()));
             }
         };
     }
 
-    /** The memory of the machine, or of the container this JVM is in. */
+    /** Returns the memory of the machine, or of the container this JVM is in. */
     private static long machineBytes() {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
     }
 
     /**
-     * Whether a task may leave what it writes next as it is.
+     * Returns whether a task may leave its next chunk uncompressed.
      *
-     * @param written how many bytes it has written so far
+     * @param written the bytes that it has written so far
      */
     public boolean allows(long written) {
         LongSupplier asked = all;
@@ -115,7 +117,7 @@ public final class RawQuota {
         return written < share();
     }
 
-    /** How much of what is left is for one writer. */
+    /** Returns one writer's share of the remaining quota. */
     private long share() {
         return (bytes - live.get()) / writers;
     }
@@ -128,7 +130,7 @@ public final class RawQuota {
         });
     }
 
-    /** Counts an output no more; one that is not known is left alone. */
+    /** Stops counting an output; ignores an unknown one. */
     public void deleted(String indexFile) {
         byOutput.computeIfPresent(indexFile, (removed, outputBytes) -> {
             live.addAndGet(-outputBytes);

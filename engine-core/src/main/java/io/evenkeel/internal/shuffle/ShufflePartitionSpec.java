@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task reads of a shuffle: the rows of some reducers, or a part of them. The rows are taken in the order of maps,
- * within a map in that of reducers, and within both layout by layout, as they were written; part {@code i} of {@code n} are
- * those from {@code i / n} to {@code (i + 1) / n} of their number. So the parts are as long as each other, hold every row
- * once, and are the same after a map has run again, as long as its rows come in the same order. A part with a {@link MapSpan} has
+ * The part of a shuffle that a task reads: the rows of a range of reducers, or a split of them. Rows are ordered by
+ * map, then by reducer, then by layout, as they were written; part {@code i} of {@code n} covers the fraction from
+ * {@code i / n} to {@code (i + 1) / n} of them. The parts therefore have equal lengths, contain every row once, and are
+ * unchanged after a map is rerun, provided that it emits its rows in the same order. A part with a {@link MapSpan} has
  * the rows of that span instead, with the same guarantees except for its length. Immutable.
  *
  * @param first the first reducer
- * @param end the reducer behind the last one
- * @param part which part, from 0
- * @param parts how many parts there are; 1 for all rows
+ * @param end the end of the reducer range, exclusive
+ * @param part the part's index, from 0
+ * @param parts the number of parts; 1 for all rows
  * @param span the rows of this part, if the parts have equal costs instead of equal numbers of rows
  */
 public record ShufflePartitionSpec(
         int first, int end, int part, int parts, @Nullable MapSpan span) implements Serializable {
 
-    /** Refuses what is no part of a shuffle. */
+    /** Rejects an invalid reducer range or part. */
     public ShufflePartitionSpec {
         if (first < 0 || end <= first || part < 0 || part >= parts) {
             throw new IllegalArgumentException("not a valid part of a shuffle: part " + part + " of " + parts
@@ -38,7 +38,7 @@ public record ShufflePartitionSpec(
         return new ShufflePartitionSpec(first, end, part, parts, spans.isEmpty() ? null : spans.get(part));
     }
 
-    /** All rows of one reducer. */
+    /** Returns the spec for all rows of one reducer. */
     public static ShufflePartitionSpec of(int reducer) {
         return new ShufflePartitionSpec(reducer, reducer + 1, 0, 1);
     }
@@ -47,17 +47,17 @@ public record ShufflePartitionSpec(
         return parts == 1;
     }
 
-    /** The first row of this part, of so many. */
+    /** Returns the index of this part's first row, given the total row count. */
     public long from(long rows) {
         return boundary(rows, part);
     }
 
-    /** The row behind the last of this part, of so many. */
+    /** Returns the exclusive end of this part's rows, given the total row count. */
     public long to(long rows) {
         return boundary(rows, part + 1);
     }
 
-    /** {@code rows * at / parts} without overflow. */
+    /** Returns {@code rows * at / parts} without overflow. */
     private long boundary(long rows, int at) {
         return rows / parts * at + rows % parts * at / parts;
     }

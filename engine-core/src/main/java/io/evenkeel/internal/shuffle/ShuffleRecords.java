@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.RecordLayout;
 import java.io.IOException;
 
 /**
- * Takes serialised batches for reducers. It treats them as opaque bytes: a chunk is a sequence of whole batches with one layout.
- * Confined to the task's thread.
+ * Accepts serialised batches for reducers. It treats them as opaque bytes: a chunk is a sequence of whole batches with
+ * one layout. Confined to the task's thread.
  */
 public interface ShuffleRecords {
 

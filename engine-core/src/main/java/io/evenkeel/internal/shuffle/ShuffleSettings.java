@@ -16,10 +16,10 @@ import java.time.Duration;
  * @param fileBuffer write buffer of one open file
  * @param compression codec of the chunks
  * @param chunkSize how many bytes a chunk holds before it is compressed; the unit of reading and checking
- * @param maxSizeInFlight how much a reducer fetches at a time
- * @param maxRetries how often a failed fetch is tried again
- * @param retryWait how long to wait between these tries
- * @param spillBatchSize after so many records a chunk of a spill ends, however few bytes it holds
+ * @param maxSizeInFlight the most that a reducer fetches at a time
+ * @param maxRetries the number of retries of a failed fetch
+ * @param retryWait the delay between retries
+ * @param spillBatchSize the record count at which a spill chunk ends, regardless of its size
  */
 public record ShuffleSettings(
         Manager manager,
@@ -37,7 +37,7 @@ public record ShuffleSettings(
     public enum Manager {
         AUTO,
         SORT,
-        /** Another name of {@link #SORT}. */
+        /** An alias of {@link #SORT}. */
         TUNGSTEN_SORT,
         HASH
     }
@@ -67,7 +67,7 @@ public record ShuffleSettings(
                             + " If it is not set and evenkeel.shuffle.manager is auto, it is 2000.")
             .withAliases("spark.shuffle.sort.bypassMergeThreshold");
 
-    /** Up to so many reducers the bypass writer is the fastest, also where it spills, as ShuffleTable in perf shows. */
+    /** Up to this many reducers the bypass writer is the fastest, even if it spills; see ShuffleTable in perf. */
     private static final int AUTO_BYPASS_REDUCERS = 2000;
 
     public static final Setting<ByteSize> FILE_BUFFER = Setting.size(

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the driver knows of one shuffle: how much each reducer gets, and which keys have much of it. Sums are exact as long
- * as no output was replaced; of a replaced one is subtracted what its status tells, which is exact for large shares only.
+ * The driver's statistics of one shuffle: the size of each reducer's input, and the frequent keys. Sums are exact until
+ * an output is replaced; the sizes in its status are then subtracted, and those are exact only for large blocks.
  * Confined to the driver's loop.
  */
 public final class ShuffleStatistics {
@@ -17,16 +17,16 @@ public final class ShuffleStatistics {
     private final Map<MapIndex, Output> outputs = new HashMap<>();
     private final MapSketches keys = new MapSketches();
 
-    /** What is kept of one output. */
+    /** The retained sizes of one output. */
     private record Output(ReducerSizes bytes, ReducerSizes records) {}
 
-    /** @param reducers how many there are */
+    /** @param reducers the number of reducers */
     public ShuffleStatistics(int reducers) {
         this.reducerBytes = new long[reducers];
         this.reducerRecords = new long[reducers];
     }
 
-    /** Counts an output that readers see from now on, in place of an earlier one of the same map. */
+    /** Adds an output that is now visible to readers, replacing any earlier output of the same map. */
     public void add(MapStatus status, MapStatistics statistics) {
         long exactFrom = reducers() <= ReducerSizes.MAX_OUTLIERS ? 1 : Long.MAX_VALUE;
         Output output = new Output(status.sizes(), ReducerSizes.of(statistics.reducerRecords(), exactFrom));
@@ -48,22 +48,22 @@ public final class ShuffleStatistics {
         return reducerBytes.length;
     }
 
-    /** How many maps were counted. */
+    /** Returns the number of maps counted. */
     public int maps() {
         return outputs.size();
     }
 
-    /** Bytes on disk for each reducer. The caller owns the array. */
+    /** Returns the bytes on disk for each reducer. The caller owns the array. */
     public long[] reducerBytes() {
         return reducerBytes.clone();
     }
 
-    /** Records for each reducer. The caller owns the array. */
+    /** Returns the records for each reducer. The caller owns the array. */
     public long[] reducerRecords() {
         return reducerRecords.clone();
     }
 
-    /** The keys with much of the records or bytes, of all outputs together. */
+    /** Returns the keys with a large share of the records or bytes, over all outputs. */
     public KeySketch keys() {
         return keys.all();
     }

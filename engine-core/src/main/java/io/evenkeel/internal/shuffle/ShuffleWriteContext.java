@@ -7,16 +7,16 @@ import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.stats.TaskCounters;
 
 /**
- * What a writer works with: the attempt it writes for and the executor's means. Immutable; what it holds is confined to
- * the task.
+ * The context of a shuffle writer: its attempt and the executor's services. Immutable; its contents are confined to the
+ * task.
  *
  * @param attempt names the files
  * @param directories where files go
- * @param files the door to the file system
+ * @param files file system access
  * @param groups the executor's files that several map outputs share
  * @param memory the task's execution memory
  * @param settings sizes, codec and thresholds
- * @param raw how much of it is left uncompressed
+ * @param raw the quota of uncompressed output
  * @param counters where writes and spills are counted
  */
 public record ShuffleWriteContext(

@@ -11,18 +11,18 @@ import java.io.IOException;
  */
 public interface ShuffleWriterFactory {
 
-    /** What it is called in plans and events, such as {@code bypass}. */
+    /** Returns the name used in plans and events, such as {@code bypass}. */
     String name();
 
-    /** Of those that suit an exchange, the one with the highest priority is taken. */
+    /** Returns the priority; the suitable factory with the highest one is selected. */
     int priority();
 
-    /** Whether it may be taken where {@link ShuffleSettings#MANAGER} says this. */
+    /** Returns whether it may be selected under this value of {@link ShuffleSettings#MANAGER}. */
     default boolean isFor(Manager manager) {
         return manager != Manager.HASH;
     }
 
-    /** Whether it can serve this exchange, with the reason. */
+    /** Returns whether it can serve this exchange, with the reason. */
     Suitability suitability(ShuffleSpec spec, ShuffleSettings settings);
 
     /** Opens the writer of one attempt of one map task. Nothing it writes can be read before {@link ShuffleWriter#commit}. */

@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Chooses the writer of an exchange: of those that the settings allow and that suit, the one with the highest priority. Immutable. */
+/**
+ * Chooses the writer of an exchange: the suitable one with the highest priority among those that the settings allow.
+ * Immutable.
+ */
 public final class ShuffleWriterSelector {
 
     private final List<ShuffleWriterFactory> factories;
@@ -22,17 +25,17 @@ public final class ShuffleWriterSelector {
     }
 
     /**
-     * A writer and why it was taken, for {@code explain()} and events. Immutable.
+     * A writer and why it was selected, for {@code explain()} and events. Immutable.
      *
      * @param factory opens the writers
-     * @param reason why it suits, and why those before it did not
+     * @param reason why it is suitable, and why those with a higher priority were not
      */
     public record Choice(ShuffleWriterFactory factory, String reason) {}
 
     /**
-     * Chooses for one exchange.
+     * Returns the choice for one exchange.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if no writer is there or suits
+     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if no writer is available or suitable
      */
     public Choice choose(ShuffleSpec spec) {
         List<String> refused = new ArrayList<>();

@@ -1,4 +1,4 @@
-/** What moves rows between stages: the service interface of the writers and what they report. */
+/** The shuffle, which moves rows between stages: the writers' service interface and their results. */
 @NullMarked
 package io.evenkeel.internal.shuffle;
 

@@ -24,14 +24,16 @@ import net.jpountz.lz4.LZ4Compressor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary file of batches, each tagged with a partition. All operators spill through it: a sorted run and a {@link BatchList} use
- * one partition, and a {@link PartitionedSpill} uses one per range of hashes.
+ * A temporary file of batches, each tagged with a partition. All operators spill through it: a sorted run and a
+ * {@link BatchList} use one partition, and a {@link PartitionedSpill} uses one per range of hashes.
  *
- * <p>Batches are written first. The first {@link #read} ends the writing; from then on any number of readers may read any partition,
- * in the order in which its rows were written. The file is created by the first write and deleted by {@link #close}.
+ * <p>Batches are written first. The first {@link #read} ends the writing; from then on any number of readers may read
+ * any partition, in the order in which its rows were written. The file is created by the first write and deleted by
+ * {@link #close}.
  *
- * <p>The file is a sequence of blocks, each a serialised batch that is compressed with LZ4 if that makes it smaller. All metadata
- * stays in memory, so a block that is damaged, cut or in the wrong place fails with {@link ErrorCode#CORRUPT_DATA}.
+ * <p>The file is a sequence of blocks, each a serialised batch that is compressed with LZ4 if that makes it smaller.
+ * All metadata stays in memory, so a block that is corrupt, truncated or misplaced fails with
+ * {@link ErrorCode#CORRUPT_DATA}.
  *
  * <pre>
  * index entry:  position (varlong) | stored length (varint) | raw length (varint) | rows (varint) | CRC32C of the stored bytes (4)

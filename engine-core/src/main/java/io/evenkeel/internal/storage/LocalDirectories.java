@@ -27,7 +27,7 @@ import java.util.Objects;
  */
 public final class LocalDirectories implements AutoCloseable {
 
-    /** Where executors put their files. */
+    /** The root directories for executor files. */
     public static final Setting<String> ROOTS = Setting.text(
                     "evenkeel.local.dirs",
                     "",
@@ -39,7 +39,7 @@ public final class LocalDirectories implements AutoCloseable {
     private static final int SUBDIRECTORIES = 64;
 
     private final List<OwnedDirectory> directories;
-    /** Only for a better message: a thread that misses it finds that the directories are gone. */
+    /** Only improves the error message: a thread that misses the flag finds that the directories are gone. */
     private volatile boolean closed;
 
     /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenFilePool implements BlockFiles, Closeable {
 
-    /** A process may have a thousand files open, or a few. */
+    /** The maximum number of idle files; a process may be limited to about a thousand open files. */
     private static final int MOST = 128;
 
     private final BlockFiles files;

@@ -11,12 +11,12 @@ final class PooledFile implements ReadableFile {
     private final long seen;
     private final ReadableFile file;
 
-    /** Whether it may be closed behind our back: a failure or an interrupt does that. */
+    /** Whether the file may have been closed implicitly, by a failure or an interrupt. */
     private boolean isSpent;
 
     private boolean closed;
 
-    /** @param seen how many changes the owner had seen when it was opened */
+    /** @param seen the owner's change count when the file was opened */
     PooledFile(OpenFilePool owner, Path path, long seen, ReadableFile file) {
         this.owner = owner;
         this.path = path;

@@ -11,7 +11,7 @@ public interface ReadableFile extends Closeable {
     /**
      * Reads exactly this many bytes.
      *
-     * @throws java.io.EOFException if the file ends before
+     * @throws java.io.EOFException if the file ends first
      */
     void readFully(long position, byte[] target, int offset, int length) throws IOException;
 }

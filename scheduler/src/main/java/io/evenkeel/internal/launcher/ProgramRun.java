@@ -38,7 +38,7 @@ final class ProgramRun {
     private static final Set<Setting<?>> WITHOUT_CLUSTER_MANAGER =
             Set.of(LauncherSettings.CORES_MAX, LauncherSettings.DEPLOY_MODE);
 
-    /** By {@code local-cluster[N,CORES,MEMORY]}. */
+    /** The settings that {@code local-cluster[N,CORES,MEMORY]} specifies. */
     private static final Set<Setting<?>> SAID_BY_MASTER = Set.of(
             LauncherSettings.EXECUTOR_INSTANCES, LauncherSettings.EXECUTOR_CORES, LauncherSettings.EXECUTOR_MEMORY);
 

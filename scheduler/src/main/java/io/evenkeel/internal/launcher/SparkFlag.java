@@ -39,7 +39,7 @@ enum SparkFlag {
     private final boolean refused;
     private final String advice;
 
-    /** One that changes nothing. */
+    /** Creates a flag that has no effect and is ignored. */
     SparkFlag(String flag, boolean takesValue, String advice) {
         this.flag = flag;
         this.takesValue = takesValue;
@@ -47,7 +47,7 @@ enum SparkFlag {
         this.advice = advice;
     }
 
-    /** One that a program may rely on. */
+    /** Creates a flag that is rejected, because a program may rely on it. */
     SparkFlag(String flag, String value, String advice) {
         this.flag = flag;
         this.takesValue = !value.isEmpty();

@@ -171,7 +171,7 @@ final class SparkSubmission {
         });
     }
 
-    /** Has Spark carry it out, and waits for that. */
+    /** Runs the submission and waits for it to end. */
     ExitCode run() {
         List<String> command = command();
         try {
@@ -306,8 +306,8 @@ final class SparkSubmission {
     }
 
     /**
-     * Returns the engine's jars with its libraries, without those where Spark's will do. Of Hadoop's, and of the stores
-     * that it reaches, Spark has what its cluster needs.
+     * Returns the engine's jars with its libraries, except those for which Spark's own suffice. Spark already has the
+     * Hadoop and store connector jars that its cluster needs.
      */
     private List<Path> engineJars(Path sparkJars) {
         Set<String> brought = new LinkedHashSet<>(OTHER_LOGS);

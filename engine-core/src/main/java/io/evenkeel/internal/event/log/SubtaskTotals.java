@@ -66,7 +66,7 @@ final class SubtaskTotals {
                 task.task(), task.executor(), task.problem(), metrics, List.copyOf(updates.values()));
     }
 
-    /** The wall time of a subtask has passed within that of its task. */
+    /** Returns the metrics without wall time, which is already part of the parent task's. */
     private static TaskMetrics withCpuTimeOnly(TaskMetrics subtask) {
         TaskCounters counts = new TaskCounters();
         counts.addRead(subtask.recordsRead(), subtask.bytesRead());

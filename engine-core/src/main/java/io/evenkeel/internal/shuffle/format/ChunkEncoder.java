@@ -51,9 +51,7 @@ public final class ChunkEncoder implements Closeable {
     private int blocks;
     private long written;
 
-    /**
-     * @param raw how much is left uncompressed
-     */
+    /** @param raw the quota of uncompressed output */
     public ChunkEncoder(ShuffleSettings settings, RawQuota raw) {
         this.raw = raw;
         chunkBytes = Math.toIntExact(settings.chunkSize().bytes());

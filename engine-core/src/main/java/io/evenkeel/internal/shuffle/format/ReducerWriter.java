@@ -28,9 +28,9 @@ public final class ReducerWriter {
     }
 
     /**
-     * Makes a writer whose chunks hold few records.
+     * Creates a writer with a limit on the records per chunk.
      *
-     * @param mostRecords how many records it puts into a chunk at most
+     * @param mostRecords the maximum number of records in a chunk
      */
     public ReducerWriter(FileAppender out, ChunkEncoder encoder, int mostRecords) {
         this.out = out;

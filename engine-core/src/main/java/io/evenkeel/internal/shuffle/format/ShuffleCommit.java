@@ -27,7 +27,7 @@ public final class ShuffleCommit {
 
     private static final int FEW_REDUCERS = 1 << 16;
 
-    /** Its bytes, its records, and where its row ends in the index. */
+    /** A reducer's byte count, record count and index directory entry. */
     private static final int BYTES_PER_REDUCER = 2 * Long.BYTES + ShuffleIndex.DIRECTORY_ENTRY_BYTES;
 
     private final AttemptFiles files;

@@ -21,7 +21,7 @@ final class CopiedChunks implements ChunkReader {
         this.maxChunkBytes = maxChunkBytes;
     }
 
-    /** Returns the next chunks of a reader, until they have so many bytes, or null if it has no more. */
+    /** Returns the next chunks of a reader, until they have at least {@code minBytes}, or null if it has no more. */
     static @Nullable ChunkReader of(ChunkReader origin, long minBytes, long maxChunkBytes) {
         CopiedChunks copied = new CopiedChunks(origin, new ArrayDeque<>(), maxChunkBytes);
         for (Chunk chunk = origin.next(); chunk != null; chunk = copied.bytes < minBytes ? origin.next() : null) {

@@ -41,7 +41,9 @@ public final class KnownIndexes {
     /** An index in memory, and those of its data files that are. */
     private record Output(IndexReader index, Map<Path, FileInMemory> data) {}
 
-    /** The limit for the indexes, and for the data, of a shuffle with tiny blocks. More would not outlive the next collection. */
+    /**
+     * The limit for the indexes, and for the data, of a shuffle with tiny blocks. More would not outlive the next GC.
+     */
     private final long mostTinyBytes =
             Math.max(MOST_BYTES, Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8));
 

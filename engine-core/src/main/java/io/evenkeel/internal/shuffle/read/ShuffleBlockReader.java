@@ -50,7 +50,7 @@ public final class ShuffleBlockReader implements ChunkReader {
     private int next;
     private final int end;
 
-    /** Each map's chunks are divided into so many parts, of which this reader reads or next detaches one. */
+    /** Each map's chunks are divided into this many parts, of which this reader reads or next detaches one. */
     private final int parts;
 
     private int part;
@@ -306,7 +306,7 @@ public final class ShuffleBlockReader implements ChunkReader {
         }
     }
 
-    /** Many messages of the file system are a path only. */
+    /** Returns a description of the failure; many file system messages are only a path. */
     private static String problem(Exception e) {
         return e instanceof EngineException ? String.valueOf(e.getMessage()) : e.toString();
     }
@@ -322,7 +322,7 @@ public final class ShuffleBlockReader implements ChunkReader {
                 cause);
     }
 
-    /** Grows as needed, and lets go of a buffer that one huge record needed. */
+    /** Returns a large enough buffer, and drops an oversized one that a single huge record needed. */
     private byte[] sized(byte[] buffer, int length) {
         if (buffer.length >= length && (buffer.length <= KEPT_BUFFER_BYTES || length > buffer.length / 4)) {
             return buffer;

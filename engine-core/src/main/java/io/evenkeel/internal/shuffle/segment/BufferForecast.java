@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How large the buffers of reducers get, by what they were at the end of the map tasks before. Where most of them hold much of a
- * chunk, the next task begins with buffers of that size: growing there in steps, they would be copied each time, out of memory
- * that no cache holds.
+ * Predicts the size of reducer buffers from their final size in earlier map tasks. If most held a large part of a
+ * chunk, the next task starts with chunk-sized buffers; growing them in steps would copy them each time, with CPU cache
+ * misses.
  *
- * <p>Thread-safe: the last task that ended counts, whichever it is.
+ * <p>Thread-safe: the last task to finish wins.
  */
 public final class BufferForecast {
 
@@ -17,15 +17,15 @@ public final class BufferForecast {
 
     private final Map<ShuffleId, Integer> firstBytes = new ConcurrentHashMap<>();
 
-    /** With how many bytes buffers begin. */
+    /** Returns the initial buffer size in bytes. */
     int firstBytes(ShuffleId shuffle) {
         return firstBytes.getOrDefault(shuffle, ReducerBuffer.FIRST_BYTES);
     }
 
     /**
-     * Takes in how full the buffers of a map task were when its last row had come.
+     * Records how full a map task's buffers were after its last row.
      *
-     * @param averageBytes of all reducers, also of those that got nothing
+     * @param averageBytes the mean over all reducers, including empty ones
      */
     void ended(ShuffleId shuffle, long averageBytes, int chunkBytes) {
         if (firstBytes.size() >= MOST_SHUFFLES) {

@@ -9,7 +9,7 @@ import io.evenkeel.internal.storage.WritableFile;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Room for one chunk while it is encoded. Confined to the task's thread. */
+/** A scratch buffer for encoding one chunk. Confined to the task's thread. */
 final class ChunkScratch implements WritableFile {
 
     private static final byte[] UNBUFFERED = {};
@@ -22,18 +22,18 @@ final class ChunkScratch implements WritableFile {
         bytes = new byte[Math.toIntExact(memoryBytes(settings))];
     }
 
-    /** How many bytes of heap it takes. */
+    /** Returns the heap bytes needed. */
     static long memoryBytes(ShuffleSettings settings) {
         return ChunkEncoder.mostBytes(settings);
     }
 
-    /** Encodes what a buffer holds, from the beginning. */
+    /** Encodes a buffer's rows, overwriting the previous chunk. */
     ChunkEntry encode(ChunkEncoder encoder, int layout, ReducerBuffer buffer) throws IOException {
         position = 0;
         return encoder.encode(out, layout, buffer.bytes(), 0, buffer.filled(), buffer.records());
     }
 
-    /** What was encoded last. */
+    /** Returns a copy of the last encoded chunk. */
     byte[] copy() {
         return Arrays.copyOf(bytes, position);
     }

@@ -17,7 +17,7 @@ final class Lane {
         return layout;
     }
 
-    /** Serves another layout from now on; the buffers are empty. */
+    /** Switches to another layout; the buffers must be empty. */
     void begin(int newLayout) {
         layout = newLayout;
     }
@@ -31,14 +31,14 @@ final class Lane {
         return buffer;
     }
 
-    /** The reducer's buffer if there are rows in it. */
+    /** Returns the reducer's buffer, or null if it has no rows. */
     @Nullable
     ReducerBuffer filled(int reducer) {
         ReducerBuffer buffer = byReducer[reducer];
         return buffer != null && buffer.records() > 0 ? buffer : null;
     }
 
-    /** How many bytes are buffered. */
+    /** Returns the number of buffered bytes. */
     long bytes() {
         long bytes = 0;
         for (@Nullable ReducerBuffer buffer : byReducer) {
@@ -47,7 +47,7 @@ final class Lane {
         return bytes;
     }
 
-    /** Lets go of all memory; the buffers are empty. */
+    /** Releases all memory; the buffers must be empty. */
     void drop() {
         for (@Nullable ReducerBuffer buffer : byReducer) {
             if (buffer != null) {

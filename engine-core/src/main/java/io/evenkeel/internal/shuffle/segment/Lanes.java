@@ -7,7 +7,7 @@ import java.util.List;
 /** The buffers of all reducers, a lane for each layout; with many layouts several share a lane. Confined to the task's thread. */
 final class Lanes implements Iterable<Lane> {
 
-    /** Rows of this many layouts gather side by side; with more, some of the chunks get small. */
+    /** The maximum number of layouts buffered at once; with more, some chunks become small. */
     private static final int MOST = 16;
 
     private final int reducers;
@@ -17,7 +17,7 @@ final class Lanes implements Iterable<Lane> {
         this.reducers = reducers;
     }
 
-    /** The lane for a layout. It may still be that of another, whose rows have to leave it before it serves this one. */
+    /** Returns the lane for a layout. It may still hold another layout's rows, which the caller must flush first. */
     Lane of(int layout) {
         for (Lane lane : lanes) {
             if (lane.layout() == layout) {
@@ -32,7 +32,7 @@ final class Lanes implements Iterable<Lane> {
         return added;
     }
 
-    /** How many bytes are buffered. */
+    /** Returns the number of buffered bytes. */
     long bytes() {
         long bytes = 0;
         for (Lane lane : lanes) {
@@ -41,7 +41,7 @@ final class Lanes implements Iterable<Lane> {
         return bytes;
     }
 
-    /** How many rows of a reducer are buffered. */
+    /** Returns the number of buffered rows of a reducer. */
     long records(int reducer) {
         long records = 0;
         for (Lane lane : lanes) {
@@ -56,7 +56,7 @@ final class Lanes implements Iterable<Lane> {
         return lanes.iterator();
     }
 
-    /** Forgets all buffers. */
+    /** Drops all buffers. */
     void clear() {
         lanes.clear();
     }

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chunks that go to the data file at once and for good, in the order they come. That is possible as long as the encoder leaves them
- * as they are, if there is one data file; from the first on that is compressed there are no more. Confined to the task's thread.
+ * Writes chunks directly to their final position in the data file, in arrival order. This requires a single data file,
+ * and ends permanently with the first chunk that the encoder compresses. Confined to the task's thread.
  */
 final class PlacedChunks {
 
@@ -23,7 +23,7 @@ final class PlacedChunks {
         this.encoder = encoder;
     }
 
-    /** Whether the next chunk is one of these. */
+    /** Returns whether the next chunk is written directly. */
     boolean takesNext() throws IOException {
         if (!isOpen) {
             return false;
@@ -42,7 +42,7 @@ final class PlacedChunks {
         return isOpen;
     }
 
-    /** Writes a chunk, after {@link #takesNext} has said yes. */
+    /** Writes a chunk, after {@link #takesNext} has returned true. */
     ChunkEntry write(int layout, byte[] bytes, int offset, int length, int records) throws IOException {
         return encoder.encode(Objects.requireNonNull(file), layout, bytes, offset, length, records);
     }

@@ -2,12 +2,12 @@ package io.evenkeel.internal.shuffle.segment;
 
 import io.evenkeel.internal.shuffle.format.ChunkEncoder;
 
-/** The encoded rows of one reducer and layout that wait to be made a chunk. Confined to the task's thread. */
+/** The encoded rows of one reducer and layout that are buffered for the next chunk. Confined to the task's thread. */
 final class ReducerBuffer {
 
     private static final byte[] NO_BYTES = {};
 
-    /** How large one begins of which nothing is known. */
+    /** The initial size if there is no forecast. */
     static final int FIRST_BYTES = 256;
 
     static final int GROWTH = 4;
@@ -29,9 +29,9 @@ final class ReducerBuffer {
     }
 
     /**
-     * How large it should be to take a row of this length, which fits into the chunk.
+     * Returns the capacity needed to add a row of this length, which must fit in the chunk.
      *
-     * @param firstBytes how large it begins
+     * @param firstBytes the initial capacity
      */
     int capacityFor(int length, int firstBytes, int chunkBytes) {
         long wanted = Math.max(firstBytes, (long) bytes.length);
@@ -45,7 +45,7 @@ final class ReducerBuffer {
         return bytes.length;
     }
 
-    /** Goes on in a larger array. */
+    /** Moves the contents to a larger array. */
     void grow(byte[] larger) {
         System.arraycopy(bytes, 0, larger, 0, filled);
         bytes = larger;
@@ -63,13 +63,13 @@ final class ReducerBuffer {
         return records;
     }
 
-    /** Begins the next chunk; the memory stays. */
+    /** Begins the next chunk and retains the array. */
     void clear() {
         filled = 0;
         records = 0;
     }
 
-    /** Lets go of the memory. */
+    /** Releases the array. */
     void drop() {
         clear();
         bytes = NO_BYTES;

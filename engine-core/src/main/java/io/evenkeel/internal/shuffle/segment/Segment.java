@@ -14,21 +14,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chunks of one reducer, in order: first those that lie in the data file for good, then those that were written out, run by
- * run, then those kept in memory. Of each it remembers a few bytes. Confined to the task's thread.
+ * The chunks of one reducer, in order: those at their final position in the data file, then the spilled runs, then
+ * those retained in memory. Each chunk has a few bytes of metadata. Confined to the task's thread.
  *
  * <pre>
  * entries, per chunk:  varint length, varint rawLength, varint records, varint layout, int checksum
- * places, per chunk that has its place, then per run:
+ * places, per chunk at its final position, then per run:
  *                      varlong offset of the chunk, or of the run's first and varint chunks
  * </pre>
  */
 final class Segment {
 
-    /** The bytes that a chunk is remembered in, at most, with those that growing leaves unused. */
+    /** The maximum metadata bytes per chunk, including unused array capacity. */
     static final int ENTRY_BYTES = 24;
 
-    /** What keeping a chunk takes besides its bytes. */
+    /** The memory overhead of a retained chunk. */
     private static final long KEPT_BYTES = 24;
 
     private static final int FIRST_BYTES = 32;
@@ -42,7 +42,7 @@ final class Segment {
     private int written;
     private int runCount;
 
-    /** How much memory keeping a chunk takes. */
+    /** Returns the memory needed to retain a chunk. */
     static long keptBytes(ChunkEntry entry) {
         return KEPT_BYTES + entry.length();
     }
@@ -59,14 +59,14 @@ final class Segment {
         return !kept.isEmpty();
     }
 
-    /** A chunk has its place in the data file; all others come behind it. */
+    /** Records a chunk at its final position in the data file; such chunks precede all others. */
     void place(ChunkEntry entry) {
         remember(entry);
         places.writeVarLong(entry.offset());
         placed++;
     }
 
-    /** Keeps an encoded chunk in memory. */
+    /** Retains an encoded chunk in memory. */
     void keep(ChunkEntry entry, byte[] chunk) {
         remember(entry);
         kept.add(chunk);
@@ -75,9 +75,9 @@ final class Segment {
     }
 
     /**
-     * Begins a run: writes the kept chunks out. More can follow, by {@link #wrote}, before {@link #endRun}.
+     * Begins a run by writing the retained chunks. {@link #wrote} can add more before {@link #endRun}.
      *
-     * @return how many these were
+     * @return the number of chunks written
      */
     int beginRun(FileAppender out) throws IOException {
         places.writeVarLong(out.position());
@@ -91,7 +91,7 @@ final class Segment {
         return chunks;
     }
 
-    /** A chunk was written behind the run's others. */
+    /** Records a chunk that was appended to the current run. */
     void wrote(ChunkEntry entry) {
         remember(entry);
     }
@@ -110,7 +110,7 @@ final class Segment {
         entries.writeInt(entry.checksum());
     }
 
-    /** All chunks as one row: every one is written, and the runs lie one behind the other. */
+    /** Returns all chunks as one index row. All must have been written, and the runs must be contiguous. */
     IndexRow row() {
         if (!kept.isEmpty()) {
             throw new IllegalStateException(kept.size() + " chunks are not written yet");
@@ -125,7 +125,7 @@ final class Segment {
     /**
      * Moves all chunks to a data file.
      *
-     * @param source what the runs are in; null if there are none
+     * @param source the file that contains the runs; null if there are none
      */
     void moveTo(ReducerWriter out, @Nullable ReadableFile source) throws IOException {
         ByteReader in = reader(entries);

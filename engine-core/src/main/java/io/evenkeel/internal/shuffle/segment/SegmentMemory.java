@@ -6,9 +6,9 @@ import io.evenkeel.internal.memory.TaskMemory;
 import java.io.IOException;
 
 /**
- * What {@link SegmentedRows} hold of the task's memory: what they can't do without, acquired at the start, what chunks are
- * remembered in, and a pool for buffers and kept chunks, which grows as these come. The pool never gets smaller than it
- * began, so that a row can always be taken.
+ * The task memory that {@link SegmentedRows} holds: a fixed minimum acquired at the start, memory for chunk metadata,
+ * and a pool for buffers and retained chunks that grows on demand. The pool never shrinks below its initial size, so
+ * that a row can always be accepted.
  *
  * <p>Acquiring can call {@link MemoryConsumer#spill} of the owner. Confined to the task's thread.
  */
@@ -20,33 +20,33 @@ final class SegmentMemory {
 
     private final MemoryLease held;
 
-    /** What chunks are remembered in. */
+    /** The memory acquired for chunk metadata. */
     private long entryBytes = (long) FIRST_ENTRIES * Segment.ENTRY_BYTES;
 
-    /** At how many chunks more of that is acquired. */
+    /** The chunk count at which more metadata memory is acquired. */
     private long nextSettling = FIRST_ENTRIES / 2;
 
     private long poolBytes = FLOOR_BYTES;
     private long usedBytes;
     private int firstBytes;
 
-    /** @param firstBytes how large buffers begin, as long as memory is not short */
+    /** @param firstBytes the initial buffer size, unless memory is short */
     SegmentMemory(TaskMemory memory, MemoryConsumer owner, int firstBytes) {
         this.held = memory.lease(owner);
         this.firstBytes = firstBytes;
     }
 
-    /** Acquires what there must be from the beginning, and so many bytes more that stay. */
+    /** Acquires the initial memory, plus {@code fixedBytes} that are held until close. */
     void open(long fixedBytes) throws IOException {
         held.require(fixedBytes + FLOOR_BYTES + entryBytes);
     }
 
-    /** Acquires so many bytes that stay, or none. */
+    /** Acquires memory that is held until close, all or nothing. */
     boolean acquire(long bytes) throws IOException {
         return held.grow(bytes);
     }
 
-    /** Takes memory from the pool, which it enlarges if need be; false if there is none. */
+    /** Reserves memory from the pool, growing it if necessary. Returns false if memory is unavailable. */
     boolean reserve(long bytes) throws IOException {
         long missing = usedBytes + bytes - poolBytes;
         if (missing > 0) {
@@ -63,33 +63,33 @@ final class SegmentMemory {
         return true;
     }
 
-    /** Gives memory back to the pool. */
+    /** Releases memory to the pool. */
     void free(long bytes) {
         usedBytes -= bytes;
     }
 
-    /** Gives all of it back to the pool, since it was short. */
+    /** Releases all used memory to the pool and resets the initial buffer size, because memory was short. */
     void freeAll() {
         usedBytes = 0;
         firstBytes = ReducerBuffer.FIRST_BYTES;
     }
 
-    /** With how many bytes buffers begin. */
+    /** Returns the initial buffer size in bytes. */
     int firstBytes() {
         return firstBytes;
     }
 
-    /** How much of the pool is in use. */
+    /** Returns the bytes of the pool that are in use. */
     long usedBytes() {
         return usedBytes;
     }
 
-    /** Whether the pool is larger than it must be. */
+    /** Returns whether the pool exceeds its minimum size. */
     boolean canShrink() {
         return poolBytes > FLOOR_BYTES;
     }
 
-    /** Gives back what nobody uses of the pool. */
+    /** Releases the unused part of the pool. */
     void shrink() {
         long freed = poolBytes - Math.max(FLOOR_BYTES, usedBytes);
         poolBytes -= freed;
@@ -97,10 +97,10 @@ final class SegmentMemory {
     }
 
     /**
-     * Acquires what chunks are remembered in, ahead of time; there is no way to do without it. When it is refused there is
-     * some left, and it is tried again later.
+     * Acquires memory for chunk metadata in advance, since that memory is mandatory. If the request is denied, some
+     * headroom remains and a later call retries.
      *
-     * @param chunks how many there are
+     * @param chunks the current number of chunks
      */
     void settleEntries(long chunks) throws IOException {
         if (chunks < nextSettling) {
@@ -117,7 +117,7 @@ final class SegmentMemory {
         nextSettling = chunks + 1 + left / 2;
     }
 
-    /** Gives everything back. */
+    /** Releases all memory. */
     void close() {
         held.close();
     }

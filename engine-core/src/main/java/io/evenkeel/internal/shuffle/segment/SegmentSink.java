@@ -4,19 +4,19 @@ import io.evenkeel.internal.shuffle.format.FileAppender;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Where chunks go that memory doesn't hold. Confined to the attempt's thread. */
+/** The destination of chunks that do not fit in memory. Confined to the attempt's thread. */
 public interface SegmentSink {
 
     /**
-     * The data file, where chunks of all reducers may be appended for good as soon as they are made; null if each reducer's have
-     * a file of their own. The other methods are not called before what was written there is flushed.
+     * Returns the data file, to which chunks of all reducers may be appended at their final position as soon as they
+     * are encoded; null if each reducer has its own file. Callers flush it before they call the other methods.
      */
     @Nullable
     FileAppender dataFile() throws IOException;
 
-    /** What the next chunks of a reducer are appended to, until {@link #end}. */
+    /** Returns the appender for a reducer's next chunks, valid until {@link #end}. */
     FileAppender begin(int reducer) throws IOException;
 
-    /** The reducer that was begun has no more chunks for now. */
+    /** Ends the current reducer's run of chunks. */
     void end() throws IOException;
 }

@@ -22,16 +22,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one attempt, by reducer. Each reducer's gather in a buffer that grows from almost nothing to the size of a
- * chunk. As long as chunks are left as they are, since the page cache holds them, a full buffer goes to the data file at once,
- * behind whatever was written there before. Later ones are compressed and stay in memory as long as there is some; else they go
- * to the {@link SegmentSink}, reducer by reducer, so that each reducer's lie together.
+ * Buffers the rows of one attempt by reducer. Each reducer's buffer starts small and grows to the chunk size. While
+ * chunks stay uncompressed, because they fit in the page cache, a full buffer is appended to the data file at once.
+ * Later chunks are compressed and retained while memory lasts; otherwise they are spilled to the {@link SegmentSink}
+ * reducer by reducer, so that each reducer's chunks are contiguous.
  *
- * <p>Large batches become chunks without being buffered. Rows of one reducer and layout keep the order they came in.
+ * <p>Large batches become chunks without being buffered. Rows of one reducer and layout keep their arrival order.
  *
- * <p>Memory: what encoding and committing need is acquired at the start, with a little for buffers, so that a row can
- * always be taken. Buffers and chunks acquire as they come. Acquiring can call {@link #spill} on this very object; nothing
- * that was looked at before is relied on after. What grows with the number of reducers alone is not counted.
+ * <p>Memory: the memory for encoding and committing is acquired at the start, with a little for buffers, so that a row
+ * can always be accepted. Buffers and chunks acquire memory on demand. Acquiring can call {@link #spill} on this
+ * object, so state read before an acquisition is not relied on after it. Memory that depends only on the number of
+ * reducers is not tracked.
  *
  * <p>Confined to the task's thread. After a failure it can only be closed.
  */
@@ -66,7 +67,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     private long records;
     private long chunks;
 
-    /** How much of the memory in use is that of kept chunks. */
+    /** The part of the used memory that holds retained chunks. */
     private long keptBytes;
 
     private SegmentedRows(
@@ -86,11 +87,11 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     }
 
     /**
-     * Opens one and acquires the memory it can't do without, also that of one buffer for writing files.
+     * Returns a new instance that has acquired its minimum memory, including one file write buffer.
      *
-     * @param name of the writer, for messages
-     * @param sink where chunks go that memory doesn't hold
-     * @param forecast what other attempts of the shuffle know, and this one tells
+     * @param name the writer's name, for messages
+     * @param sink receives the chunks that do not fit in memory
+     * @param forecast the buffer size estimate that the shuffle's attempts share; this attempt updates it
      */
     public static SegmentedRows open(
             String name, ShuffleSpec spec, ShuffleWriteContext context, SegmentSink sink, BufferForecast forecast)
@@ -115,13 +116,13 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return name;
     }
 
-    /** Says how the rows that follow are encoded. */
+    /** Sets the layout of the following rows. */
     public void layout(RecordLayout layout) {
         checkOpen();
         announced = layout;
     }
 
-    /** Takes a serialised batch of {@code count} rows; the bytes are copied. */
+    /** Adds a serialised batch of {@code count} rows; the bytes are copied. */
     public void write(int reducer, byte[] bytes, int offset, int length, int count) throws IOException {
         checkOpen();
         Objects.checkFromIndexSize(offset, length, bytes.length);
@@ -144,7 +145,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
     }
 
-    /** The lane of the announced layout, now that a row has it. */
+    /** Returns the lane of the announced layout, switching to it on its first row. */
     private Lane takeUpLayout() throws IOException {
         Lane taken = lane;
         if (announced != null || taken == null) {
@@ -184,7 +185,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
     }
 
-    /** Makes room for a row; false if there is no memory for that, and then the buffer is empty. */
+    /** Grows the buffer for a row. Returns false if memory is unavailable; the buffer is then empty. */
     private boolean grow(ReducerBuffer buffer, int length) throws IOException {
         while (true) {
             int old = buffer.capacity();
@@ -195,7 +196,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
                     buffer.grow(context.memory().newBytes(capacity));
                     return true;
                 }
-                memory.free(more); // acquiring wrote this buffer out
+                memory.free(more); // the acquisition spilled this buffer
             } else if (memory.usedBytes() > 0) {
                 writeOut(true);
             } else {
@@ -204,7 +205,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
     }
 
-    /** Makes a chunk of what is buffered, and keeps it in memory if there is some. */
+    /** Encodes the buffered rows as a chunk, and retains it if memory is available. */
     private void seal(Lane sealed, int reducer) throws IOException {
         ReducerBuffer buffer = sealed.filled(reducer);
         if (buffer == null) {
@@ -219,7 +220,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         chunks++;
         Segment segment = segmentOf(reducer);
         long bytes = Segment.keptBytes(entry);
-        if (memory.reserve(bytes)) { // this may write out the segment, but not what is in the scratch
+        if (memory.reserve(bytes)) { // this may spill the segment, but not the scratch buffer
             segment.keep(entry, scratch.copy());
             keptBytes += bytes;
             return;
@@ -233,7 +234,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         sink.end();
     }
 
-    /** Gives a chunk its place in the data file; returns how many bytes it takes there. */
+    /** Writes a chunk to its final position in the data file and returns its stored size in bytes. */
     private long place(Segment segment, Lane lane, ReducerBuffer buffer) throws IOException {
         ChunkEntry entry = placed.write(lane.layout(), buffer.bytes(), 0, buffer.filled(), buffer.records());
         segment.place(entry);
@@ -260,7 +261,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return segment;
     }
 
-    /** Writes rows as a chunk of their own, behind all that their reducer got before. */
+    /** Writes rows as a separate chunk, after all earlier rows of their reducer. */
     private void writeAlone(int layout, int reducer, byte[] bytes, int offset, int length, int count)
             throws IOException {
         Segment segment = segmentOf(reducer);
@@ -286,7 +287,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return count;
     }
 
-    /** Writes what is buffered of a reducer; the buffers' memory stays theirs. */
+    /** Writes a reducer's buffered rows; the buffers keep their memory. */
     private int writeBuffered(Segment segment, int reducer, FileAppender out) throws IOException {
         int count = 0;
         for (Lane each : lanes) {
@@ -301,7 +302,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return count;
     }
 
-    /** Spills only when that gives memory back: the kept chunks if they are worth it, else all. */
+    /** Spills only if that frees memory: the retained chunks if they free enough, otherwise everything. */
     @Override
     public void spill(long wantedBytes) throws IOException {
         if (state == State.OPEN && memory.canShrink()) {
@@ -309,7 +310,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
     }
 
-    /** Writes out the kept chunks of each reducer, and what is buffered too if {@code whole}. */
+    /** Spills each reducer's retained chunks, and also its buffered rows if {@code whole}. */
     private void writeOut(boolean whole) throws IOException {
         state = State.BUSY;
         try {
@@ -342,7 +343,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
 
     private long writeOut(Segment segment, int reducer, boolean whole) throws IOException {
         if (placed.takesNext()) {
-            return placeBuffered(segment, reducer); // nothing is kept
+            return placeBuffered(segment, reducer); // no chunks are retained
         }
         FileAppender out = sink.begin(reducer);
         long start = out.position();
@@ -357,7 +358,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     }
 
     /**
-     * Takes no more rows. From now on each reducer's are taken, once, by {@link #store} or {@link #moveTo}.
+     * Ends the input. Each reducer's rows are then consumed, once, by {@link #store} or {@link #moveTo}.
      *
      * @throws IllegalStateException if it has failed or ended
      */
@@ -368,9 +369,9 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     }
 
     /**
-     * Writes what memory still holds of a reducer to the sink.
+     * Writes a reducer's remaining in-memory rows to the sink.
      *
-     * @return all its chunks, which lie one after the other where the sink put them
+     * @return all its chunks, which are contiguous in the sink's file
      */
     public IndexRow store(int reducer) throws IOException {
         Segment segment = segments[reducer];
@@ -382,9 +383,9 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     }
 
     /**
-     * Moves what a reducer got to a data file.
+     * Moves a reducer's chunks and buffered rows to a data file.
      *
-     * @param written what the sink wrote to, the same file for all reducers; null if it was never begun
+     * @param written the sink's file, shared by all reducers; null if the sink was never used
      */
     public void moveTo(ReducerWriter out, int reducer, @Nullable ReadableFile written) throws IOException {
         Segment segment = segments[reducer];
@@ -400,22 +401,22 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
     }
 
-    /** For the data file that everything is moved to, after {@link #end}. */
+    /** Returns a writer for the final data file, for use after {@link #end}. */
     public ReducerWriter writerTo(ShuffleCommit commit) {
         return new ReducerWriter(commit.data(), encoder);
     }
 
-    /** How many rows it took. */
+    /** Returns the number of rows added. */
     public long records() {
         return records;
     }
 
-    /** The layouts that rows had, by the numbers that chunks have. */
+    /** Returns the row layouts, indexed by the layout numbers in the chunks. */
     public List<RecordLayout> layouts() {
         return layouts.layouts();
     }
 
-    /** Gives back memory and native buffers; the files are their owner's. Idempotent. */
+    /** Releases memory and native buffers; the files are left to their owner. Idempotent. */
     @Override
     public void close() {
         if (state != State.CLOSED) {

@@ -1,6 +1,6 @@
 /**
- * Writing without sorting: each reducer's rows gather in a buffer of its own, and become the chunks of its segment. What
- * the bypass and the hash writer have in common.
+ * Shuffle writing without sorting, shared by the bypass and hash writers: each reducer's rows are buffered separately
+ * and become the chunks of its segment.
  */
 @NullMarked
 package io.evenkeel.internal.shuffle.segment;

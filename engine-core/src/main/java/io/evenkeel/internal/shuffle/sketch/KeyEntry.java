@@ -4,14 +4,14 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with what is known of its records. Immutable.
+ * A key with bounds on its records and bytes. Immutable.
  *
  * @param hash its 64-bit structural hash: keys that share it are counted as one
- * @param recordsAtLeast it has at least so many records
- * @param recordsAtMost and at most so many
- * @param bytesAtLeast its records have at least so many bytes, encoded and not compressed
- * @param bytesAtMost and at most so many
- * @param sample the key; null if it was seen too seldom for one to be taken
+ * @param recordsAtLeast the lower bound of its record count
+ * @param recordsAtMost the upper bound of its record count
+ * @param bytesAtLeast the lower bound of its records' encoded, uncompressed size
+ * @param bytesAtMost the upper bound of that size
+ * @param sample the key; null if it was too rare to be sampled
  */
 public record KeyEntry(
         long hash,

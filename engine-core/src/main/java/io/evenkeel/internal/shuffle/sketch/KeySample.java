@@ -8,30 +8,30 @@ import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** A key that a sketch counts, so that people and rules can name it. Immutable. */
+/** A key that a sketch counts, retained so that reports and rules can identify it. Immutable. */
 public sealed interface KeySample extends Serializable {
 
-    /** Keys whose encoding is longer are kept as text only. */
+    /** Keys with a longer encoding are stored only as strings. */
     int MAX_KEY_BYTES = 2_048;
 
-    /** An order in which whole keys come first, so that which sample is kept does not depend on who comes first. */
+    /** Orders complete keys first, so that the retained sample does not depend on arrival order. */
     Comparator<KeySample> ORDER = Comparator.<KeySample>comparingInt(sample -> sample instanceof Whole ? 0 : 1)
             .thenComparing(sample -> sample instanceof Whole whole ? whole.codec() : ((Shortened) sample).text())
             .thenComparing(
                     sample -> sample instanceof Whole whole ? whole.key() : new byte[0], Arrays::compareUnsigned);
 
-    /** The key as text, cut where it is long. */
+    /** Returns the key as a string, truncated if it is long. */
     String text(CodecRegistry codecs);
 
     /**
-     * The key itself, encoded. Nobody writes to the array.
+     * The complete key, encoded. The array is never modified.
      *
-     * @param codec descriptor of the codec it is written by
+     * @param codec the descriptor of the codec that encoded it
      */
     @SuppressWarnings("ArrayRecordComponent") // handed over once; compared by ORDER
     record Whole(String codec, byte[] key) implements KeySample {
 
-        /** The key as an object. */
+        /** Returns the decoded key. */
         public Object decode(CodecRegistry codecs) {
             return codecs.fromDescriptor(codec).read(new ByteReader(key));
         }
@@ -42,7 +42,7 @@ public sealed interface KeySample extends Serializable {
         }
     }
 
-    /** The beginning of a key that is too long to be kept. */
+    /** The prefix of a key that is too long to store. */
     record Shortened(String text) implements KeySample {
 
         @Override
@@ -51,7 +51,7 @@ public sealed interface KeySample extends Serializable {
         }
     }
 
-    /** A key as text, cut where it is long; never fails. Arrays show their elements. */
+    /** Returns a key as a string, truncated if it is long; never throws. Arrays show their elements. */
     static String textOf(@Nullable Object key) {
         return RowText.of(key);
     }

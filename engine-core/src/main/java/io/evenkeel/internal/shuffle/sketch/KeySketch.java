@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys have much of some records, with bounds that always hold. A key in no entry has at most
+ * The frequent keys of a set of records, with guaranteed bounds. A key without an entry has at most
  * {@code untrackedRecords} records and {@code untrackedBytes} bytes. Immutable.
  *
- * @param records how many records were looked at
- * @param bytes how many bytes these have, encoded and not compressed
- * @param entries those with the most records first
+ * @param records the number of records sketched
+ * @param bytes their encoded, uncompressed size
+ * @param entries in descending order of record count
  */
 public record KeySketch(long records, long bytes, long untrackedRecords, long untrackedBytes, List<KeyEntry> entries)
         implements Serializable {
@@ -36,14 +36,14 @@ public record KeySketch(long records, long bytes, long untrackedRecords, long un
                 : entries.stream().sorted(MOST_FIRST).toList();
     }
 
-    /** The sketch of no records. */
+    /** Returns the empty sketch. */
     public static KeySketch none() {
         return NONE;
     }
 
     /**
-     * The keys that have at least this share of the records as texts, by their hash. To make them the program's own classes are
-     * asked.
+     * Returns, by hash, the string forms of the keys that have at least this share of the records. Formatting them
+     * calls user code.
      */
     public Map<Long, String> names(double share, CodecRegistry codecs) {
         Map<Long, String> names = new HashMap<>();
@@ -57,8 +57,8 @@ public record KeySketch(long records, long bytes, long untrackedRecords, long un
     }
 
     /**
-     * The sketch of all records of some sketches. Its bounds are sums, so they don't depend on the order; what it takes is
-     * what all entries take.
+     * Returns the combination of several sketches. Its bounds are sums, so they do not depend on the order. The cost is
+     * proportional to the total number of entries.
      */
     public static KeySketch merge(Collection<KeySketch> sketches) {
         Map<Long, Sum> sums = new HashMap<>();
@@ -94,7 +94,7 @@ public record KeySketch(long records, long bytes, long untrackedRecords, long un
         return new KeySketch(records, bytes, maxRecords, maxBytes, entries.subList(0, retained));
     }
 
-    /** What several sketches say of one key. The upper bounds leave out what every sketch may have missed. */
+    /** One key's bounds, summed over sketches. The upper bounds exclude each sketch's untracked allowance. */
     private static final class Sum {
 
         private long recordsAtLeast;

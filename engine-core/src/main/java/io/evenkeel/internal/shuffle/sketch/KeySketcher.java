@@ -6,27 +6,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records and bytes of the keys that have many, in space that does not grow. Confined to one thread.
+ * Counts the records and bytes of frequent keys (heavy hitters) in bounded space. Confined to one thread.
  *
- * <p>Keys compete for counters as in the votes of Boyer and Moore (1981) and of Misra and Gries (1982). A set has four
- * counters, each with a key and its <i>lives</i>: a record of the key adds some, a record of a key without a counter takes
- * as many from each in turn, and takes over a counter that has too few left. So a key keeps its counter as long as it has more than
- * a fourth of what finds none in its set, about 1/(4k) of all; records count for themselves and for their bytes. A record costs a look at one set, and nothing is
- * ever swept or compared.
+ * <p>Keys compete for counters as in the voting algorithms of Boyer and Moore (1981) and of Misra and Gries (1982). A
+ * set has four counters, each with a key and its <i>lives</i>. A record of that key adds its weight to the lives. A
+ * record of a key without a counter subtracts its weight from one counter, chosen in turn, and takes the counter over
+ * if too few lives remain. A key therefore keeps its counter while it has more than a quarter of the weight that finds
+ * no counter in its set, about 1/(4k) of the total. The weight reflects both the record and its bytes. A record costs
+ * one set lookup, with no sweeps or key comparisons.
  *
- * <p>What is told rests on less: a counter counts from when its key took it over, and each set knows how much went through
- * it. What no counter of the set has counted is all that a key of this set can have had beside what was counted for it:
+ * <p>The reported bounds do not depend on the lives. A counter counts from the time its key took it over, and each set
+ * tracks its total. The part of the total that no counter has counted limits the undercount of any key in the set:
  *
  * <pre>  counted  ≤  truth  ≤  counted + what the set's counters did not count</pre>
  *
- * <p>These bounds hold for any input. They are as narrow as the low bits of the hash spread keys evenly: with k sets, what the counters of a
- * set did not count is about 1/k of the records of all keys that don't stand out.
+ * <p>These bounds hold for any input. Their width depends on how evenly the low bits of the hash spread the keys: with
+ * k sets, the uncounted part of a set is about 1/k of the records of all infrequent keys.
  *
- * <p>They also hold if a record does not compete at all. A key that stands out makes its set stand out, so {@link #select} lets
- * only the records of such sets compete. On uniform data a record then costs one addition.
+ * <p>They also hold if a record does not compete at all. A frequent key makes its set stand out, so {@link #select}
+ * lets only the records of such sets compete. On uniform data a record then costs one addition.
  *
- * <p>While no set stands out, {@link #skips} spares even that. Any key may have had the skipped records, so they raise every upper
- * bound, up to a limit that the caller of {@link #finish(long)} knows. Lower bounds come from the counters alone.
+ * <p>While no set stands out, {@link #skips} avoids even that. The skipped records may belong to any key, so they raise
+ * every upper bound, up to a limit that the caller of {@link #finish(long)} knows. Lower bounds come from the counters
+ * alone.
  */
 public final class KeySketcher {
 
@@ -50,33 +52,37 @@ public final class KeySketcher {
     private static final long BYTES = (1L << BYTE_BITS) - 1;
     private static final long ONE_RECORD = 1L << BYTE_BITS;
 
-    /** Set in the lives of a counter: the key that has it now was sampled. */
+    /** Flag in the lives of a counter: its current key has been sampled. */
     private static final long SAMPLED = Long.MIN_VALUE;
 
-    /** A key with a record of so many bytes is asked for at once; others when they come a second time. */
+    /** A key with a record of at least this size is sampled at once; other keys on their second occurrence. */
     private static final int LARGE_BYTES = 1 << 14;
 
-    /** So is a key whose record is as large as this many average ones, such as a large state, which comes once per map. */
+    /**
+     * A key is also sampled at once if its record is as large as this many average records, such as a large state that
+     * occurs once per map.
+     */
     private static final int LARGE_WEIGHT = 64;
 
-    /** After so many records, a power of two, it is seen again how many bytes an average one has. */
+    /** The average record size is recomputed at this interval of records; a power of two. */
     private static final int SIZED_EVERY = 64;
 
-    /** All records compete until there are so many for each set, and in batches with fewer than that many for each set. */
+    /** All records compete until there are this many per set, and in batches below the next constant per set. */
     private static final int FIRST_RECORDS_PER_SET = 16;
 
     private static final int MIN_BATCH_PER_SET = 2;
 
     /**
-     * A set stands out if it exceeds the others by a quarter of 1/k of all, and by so many standard deviations. The batch that
-     * completes the first records needs only the former, since a short task has no later batch in which to catch up.
+     * A set stands out if it exceeds the others by a quarter of 1/k of the total, and by this many standard deviations.
+     * The batch that completes the first records needs only the former, since a short task has no later batch in which
+     * to catch up.
      */
     private static final double DEVIATIONS = 3.5;
 
-    /** With so many records for each set, a key that is frequent enough to be reported has usually stood out. */
+    /** With this many records per set, a key that is frequent enough to be reported has usually stood out. */
     private static final int SKIPS_AFTER_RECORDS_PER_SET = 64;
 
-    /** A quarter of what a key that is just frequent enough to be reported has of the first records. */
+    /** A quarter of the count that a barely reportable key has among the first records. */
     private static final int MAX_RARE_RECORDS = FIRST_RECORDS_PER_SET / 8;
 
     private static final int RARE_KEY_BUCKETS = 1 << 12;
@@ -92,7 +98,7 @@ public final class KeySketcher {
 
     private int usedSets = 1;
 
-    /** What went through each set, as a counter. */
+    /** The total of each set, in the format of a counter. */
     private final long[] totals;
 
     /** 1 for each set whose records compete, otherwise 0. */
@@ -106,7 +112,7 @@ public final class KeySketcher {
     private final SkippedRecords skipped;
     private int last;
 
-    /** Without the skipped ones, as is {@link #bytes}. */
+    /** Excludes skipped records, as does {@link #bytes}. */
     private long records;
 
     private long bytes;
@@ -119,7 +125,7 @@ public final class KeySketcher {
     /** An average record has about {@code 1 << byteShift} bytes. */
     private int byteShift = 6;
 
-    /** @param k how finely to look: keys with much less than 1/k of the records and of the bytes are not told; at least 1 */
+    /** @param k the resolution, at least 1: keys with much less than 1/k of the records and bytes are not reported */
     public KeySketcher(int k) {
         this(k, LARGE_BYTES);
     }
@@ -137,7 +143,7 @@ public final class KeySketcher {
         this.skipped = new SkippedRecords(k, count);
     }
 
-    /** One that asks for every key at once: where records are few and each key is to be named. */
+    /** Returns a sketcher that samples every key at once, for small inputs in which each key must be named. */
     public static KeySketcher naming(int k) {
         return new KeySketcher(k, 0);
     }
@@ -145,7 +151,7 @@ public final class KeySketcher {
     /**
      * Counts a record.
      *
-     * @return whether the key is wanted, by {@link #sample}
+     * @return whether the caller should pass the key to {@link #sample}
      */
     public boolean add(long hash, int recordBytes) {
         records++;
@@ -324,7 +330,7 @@ public final class KeySketcher {
     /**
      * Lets a record that {@link #select} has counted compete for a counter.
      *
-     * @return whether the key is wanted, by {@link #sample}
+     * @return whether the caller should pass the key to {@link #sample}
      */
     public boolean compete(long hash, int recordBytes) {
         competitors++;
@@ -365,7 +371,7 @@ public final class KeySketcher {
         int way = (int) competitors & (WAYS - 1);
         long weight = weight(recordBytes);
         long lives = counters[base + LIVES + way];
-        // without branches, since on even data nobody can tell which way they go: all ones if the counter is taken over
+        // branch-free, since the outcome is unpredictable on uniform data: all ones if the counter is taken over
         long taken = ((lives & ~SAMPLED) - weight) >> (Long.SIZE - 1);
         long one = ONE_RECORD + recordBytes;
         counters[base + way] ^= (counters[base + way] ^ hash) & taken;
@@ -378,20 +384,20 @@ public final class KeySketcher {
         return (recordBytes >= sampledFromBytes || weight > LARGE_WEIGHT) && taken != 0;
     }
 
-    /** How many lives a record is worth: one, and one for the bytes that an average record has. */
+    /** Returns the weight of a record in lives: one, plus its size in average records. */
     private long weight(int recordBytes) {
         return 1L + (recordBytes >>> byteShift);
     }
 
-    /** Takes the key of the record that was added last. */
+    /** Stores the key of the record that was added last. */
     public void sample(KeySample sample) {
         samples[last] = sample;
         sets[((last / WAYS) << SET_BITS) + LIVES + (last % WAYS)] |= SAMPLED;
     }
 
     /**
-     * The keys of which more than half of 1/k of the records or of the bytes was counted. Changes nothing. Of more records or bytes than a
-     * counter holds nothing is known but how many they are.
+     * Returns the keys whose count exceeds half of 1/k of the records or bytes. Does not change this sketcher. If the
+     * records or bytes exceed the range of a counter, the result has only the totals.
      */
     public KeySketch finish() {
         return finish(Long.MAX_VALUE);

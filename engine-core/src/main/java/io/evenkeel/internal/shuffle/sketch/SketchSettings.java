@@ -4,11 +4,11 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Setting;
 
 /**
- * How hot keys are looked for while a shuffle is written. Immutable.
+ * The settings for hot key detection during a shuffle write. Immutable.
  *
- * @param keys how finely: keys with more than one in so many of the records are found; 0 for not at all
- * @param minRecords a shuffle with fewer records is not worth a word
- * @param minShare a key with a smaller share of the records is not worth a word
+ * @param keys the resolution: keys with more than {@code 1 / keys} of the records are found; 0 disables detection
+ * @param minRecords a shuffle with fewer records is not reported
+ * @param minShare a key with a smaller share of the records is not reported
  */
 public record SketchSettings(int keys, long minRecords, double minShare) {
 
@@ -41,12 +41,12 @@ public record SketchSettings(int keys, long minRecords, double minShare) {
                 configuration.get(KEYS), configuration.get(MIN_RECORDS), configuration.get(MIN_SHARE));
     }
 
-    /** A key with a smaller share of a shuffle's records is not hot: it must at least double the work of its reducer, too. */
+    /** Returns the minimum share of a shuffle's records for a hot key, which must also double its reducer's work. */
     public double leastShare(int reducers) {
         return Math.max(minShare, 1.0 / (reducers + 1));
     }
 
-    /** Whether map tasks look for hot keys. */
+    /** Returns whether map tasks detect hot keys. */
     public boolean enabled() {
         return keys > 0;
     }

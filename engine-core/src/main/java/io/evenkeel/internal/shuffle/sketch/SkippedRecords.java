@@ -83,7 +83,7 @@ final class SkippedRecords {
         return bytes;
     }
 
-    /** Returns the most bytes that so many of the records can have. */
+    /** Returns the most bytes that this many of the records can have. */
     long maxBytesOf(long some) {
         return Math.min(bytes, some * maxRecordBytes);
     }

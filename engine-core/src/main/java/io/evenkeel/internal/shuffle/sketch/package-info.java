@@ -1,4 +1,4 @@
-/** Which keys have much of a stream of records: sketches of bounded size, with guaranteed bounds. */
+/** Frequent keys (heavy hitters) in a stream of records: sketches of bounded size, with guaranteed bounds. */
 @NullMarked
 package io.evenkeel.internal.shuffle.sketch;
 

@@ -18,9 +18,9 @@ public interface RangedFile extends Closeable {
     long size() throws IOException;
 
     /**
-     * Reads exactly so many bytes.
+     * Reads exactly {@code length} bytes.
      *
-     * @throws EOFException if the file ends before
+     * @throws EOFException if the file ends first
      */
     default void readFully(long position, byte[] target, int offset, int length) throws IOException {
         for (int filled = 0; filled < length; ) {

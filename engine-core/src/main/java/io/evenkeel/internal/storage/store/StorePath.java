@@ -82,7 +82,7 @@ public record StorePath(URI uri) implements FilePath {
         return other instanceof StorePath ? toString().compareTo(other.toString()) : 1;
     }
 
-    /** As users write it. */
+    /** Returns the path as users write it. */
     @Override
     public String toString() {
         return uri.getScheme() + "://" + Objects.requireNonNullElse(uri.getAuthority(), "") + uri.getPath();

@@ -9,7 +9,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** The shared secret of one application's processes. It is never printed. Immutable. */
 public final class Secret {
 
-    /** How many bytes a secret, a nonce and a proof have. */
+    /** The length in bytes of a secret, a nonce and a proof. */
     public static final int BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";

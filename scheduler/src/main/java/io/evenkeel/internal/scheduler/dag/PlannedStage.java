@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param spec tasks, inputs and determinism
  * @param program what every task runs
- * @param operators the same for people: the plan's nodes, the last one first
+ * @param operators the same for display: the plan's nodes, the last one first
  */
 public record PlannedStage(StageSpec spec, StageProgram program, List<OperatorDescription> operators) {
 

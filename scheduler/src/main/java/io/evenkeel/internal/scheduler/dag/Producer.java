@@ -121,7 +121,7 @@ record Producer(PlanNode node, Map<Integer, Producer> inputs) {
                 : Optional.empty();
     }
 
-    /** Returns what combines the rows of an input of an operator in place, if they are shuffled after all. */
+    /** Returns the combiner for an input of an operator in place, if they are shuffled after all. */
     @Nullable
     Combiner<Object, Object> combiner(int input) {
         if (operator() instanceof ReduceOperator.Join join && !join.type().givesPairs() && input == 1) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 final class ProgramText implements Step.Visitor<List<Object>, RuntimeException> {
 
-    /** Steps that are merged may be made of the same ones again and again, and these are written out each time. */
+    /** Limits the text: merged steps may share inputs repeatedly, and a shared step is printed each time. */
     private static final int MOST_CHARACTERS = 100_000;
 
     private ProgramText() {}

@@ -136,7 +136,7 @@ final class ReadSites {
         }
     }
 
-    /** Notes the site of a node, if it has one, and returns where to look next. */
+    /** Records the site of a node, if it has one, and returns the nodes to visit next. */
     private final class Look implements PlanVisitor<List<Place>> {
 
         private final Place place;

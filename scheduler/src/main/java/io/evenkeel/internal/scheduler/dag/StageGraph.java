@@ -62,7 +62,7 @@ public record StageGraph(
         return new StageGraph(job, result, new TreeMap<>(producers), all);
     }
 
-    /** Goes from stage to stage as they need each other; a stage is left when all that it needs has been. */
+    /** Traverses the stage dependencies depth first; a stage is left after all its dependencies. */
     private static void requireComplete(JobId job, ResultStage result, Map<ShuffleId, ShuffleMapStage> producers) {
         Set<StageId> entered = new HashSet<>();
         Set<StageId> left = new HashSet<>();

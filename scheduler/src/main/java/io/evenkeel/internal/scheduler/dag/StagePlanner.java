@@ -116,7 +116,10 @@ public final class StagePlanner {
         return new PlannedJob(new StageGraph(job, result, specs, partitions), stages);
     }
 
-    /** Forgets a shuffle that no plan names any more. Returns the stage that wrote it, and the auxiliary stages that end with it. */
+    /**
+     * Forgets a shuffle that no plan references any more. Returns the stage that wrote it, and the auxiliary stages
+     * that end with it.
+     */
     public List<ShuffleMapStage> forget(ShuffleId shuffle) {
         return specs(Stream.concat(auxiliary.forget(shuffle).stream(), Stream.ofNullable(byShuffle.remove(shuffle))));
     }

@@ -133,7 +133,7 @@ final class DecisionCarrier {
         return List.copyOf(jobs.keySet());
     }
 
-    /** An attempt waits for the answer whether it may publish. */
+    /** Registers an attempt's pending commit request. */
     void asked(TaskAttemptId attempt, CompletableFuture<Boolean> answer) {
         commits.put(attempt, answer);
     }

@@ -34,7 +34,7 @@ final class DriverLoop implements AutoCloseable {
 
     private static final Duration SPECULATION_INTERVAL = Duration.ofMillis(100);
 
-    /** No stage has so many attempts with one scheduler. */
+    /** An upper bound on the attempts of one stage under one scheduler instance. */
     private static final int ATTEMPTS_OF_ONE = 1 << 20;
 
     private final BlockingQueue<DriverMessage> messages = new LinkedBlockingQueue<>();
@@ -47,7 +47,7 @@ final class DriverLoop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopped;
 
-    /** Belongs to the loop's thread, as all below. */
+    /** Confined to the loop's thread, as are all fields below. */
     private SchedulerCore scheduler;
 
     /** The scheduler's failure, after which its state can't be trusted. */
@@ -137,7 +137,7 @@ final class DriverLoop implements AutoCloseable {
         }
     }
 
-    /** Waits for a message, though not for longer than until something else is due. */
+    /** Waits for a message, at most until the next periodic work is due. */
     private @Nullable DriverMessage next() throws InterruptedException {
         if (!ticking && !carrier.isBusy()) {
             return messages.take();

@@ -24,7 +24,7 @@ sealed interface DriverMessage {
     record MayCommit(TaskAttemptId attempt, ExecutorId executor, CompletableFuture<Boolean> answer)
             implements DriverMessage {}
 
-    /** A thread has waited for a job for a while without any news of it. */
+    /** A thread has waited for a job for a while without receiving a message. */
     record NoNews() implements DriverMessage {}
 
     record CancelAll(String reason) implements DriverMessage {}

@@ -86,7 +86,7 @@ public abstract class DriverRunner implements PlanRunner {
 
     private final AtomicInteger nextJob = new AtomicInteger();
 
-    /** Of the jobs that a thread runs, and those that it starts. */
+    /** The scheduler pool of a thread's jobs, inherited by the threads that it starts. */
     private final InheritableThreadLocal<String> pool = new InheritableThreadLocal<>() {
         @Override
         protected String initialValue() {
@@ -127,7 +127,7 @@ public abstract class DriverRunner implements PlanRunner {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** An executor can take tasks. */
+    /** Registers an executor that can accept tasks. */
     protected final void added(ExecutorHandle executor) {
         executors.put(executor.id(), executor);
         blocks.added(executor.id(), executor.blocks());
@@ -144,7 +144,7 @@ public abstract class DriverRunner implements PlanRunner {
         return true;
     }
 
-    /** An attempt has ended. */
+    /** Reports the end of an attempt. */
     protected final void ended(AttemptEnded attempt) {
         loop.tell(new DriverMessage.Ended(attempt));
     }
@@ -167,7 +167,7 @@ public abstract class DriverRunner implements PlanRunner {
         return codecs;
     }
 
-    /** Chooses the writers of exchanges. */
+    /** Returns the selector of shuffle writers. */
     protected final ShuffleWriterSelector writers() {
         return selector;
     }
@@ -276,7 +276,7 @@ public abstract class DriverRunner implements PlanRunner {
         return blocks.versionOf(shuffle);
     }
 
-    /** Has caches dropped when the rows of a shuffle below them move to other partitions. */
+    /** Arranges for caches to be dropped when the rows of an upstream shuffle move to other partitions. */
     private void trackCachesOfMovingRows(PlanNode plan) {
         if (plan.determinism() == Determinism.DETERMINATE) {
             return;

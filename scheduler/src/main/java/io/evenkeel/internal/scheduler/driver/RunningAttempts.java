@@ -96,7 +96,7 @@ final class RunningAttempts {
         });
     }
 
-    /** Whatever ran on this executor has ended. */
+    /** Ends all attempts that ran on this executor. */
     void lost(ExecutorId executor, String reason) {
         for (Map.Entry<TaskAttemptId, Run> run : List.copyOf(running.entrySet())) {
             if (run.getValue().executor().equals(executor)) {

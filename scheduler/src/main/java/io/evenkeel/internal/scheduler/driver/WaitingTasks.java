@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds tasks that have waited for a while, maybe for a job that one of their functions has another thread run. Confined to the
- * driver's loop.
+ * Finds tasks that have waited for a while, possibly for a job that one of their functions runs on another thread.
+ * Confined to the driver's loop.
  */
 final class WaitingTasks {
 

@@ -1,4 +1,4 @@
-/** The driver: the loop that has the scheduler's decisions carried out, by executors wherever they run. */
+/** The driver's event loop, which carries out the scheduler's decisions on local or remote executors. */
 @NullMarked
 package io.evenkeel.internal.scheduler.driver;
 

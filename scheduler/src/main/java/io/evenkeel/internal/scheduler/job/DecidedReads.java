@@ -29,7 +29,7 @@ public final class DecidedReads {
         this.events = events;
     }
 
-    /** A stage reads like this from now on. */
+    /** Records a stage's new read plan. */
     public void decided(Decision.ReadDecided decided) {
         synchronized (this) {
             byShuffles.put(decided.site().name(), decided);

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for a job and hands its answers on. A job is over only when nothing of it runs any more, so an interrupt or a
- * handler that throws cancels the job, and the wait continues until it ends. Confined to the waiting thread.
+ * Waits for a job and passes its results to a handler. A job is over only when nothing of it runs any more, so an
+ * interrupt or a handler that throws cancels the job, and the wait continues until it ends. Confined to the waiting
+ * thread.
  */
 public final class JobWait<R> {
 

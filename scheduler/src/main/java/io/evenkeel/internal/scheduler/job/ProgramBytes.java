@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class ProgramBytes {
 
-    /** A program with fewer steps is read in no time. */
+    /** A program with fewer steps is cheap to deserialise. */
     private static final int FEWEST_STEPS = 50;
 
     /** The program's functions may capture large values, which each part that has them repeats. */

@@ -15,7 +15,7 @@ public final class Providers {
 
     private Providers() {}
 
-    /** Chooses among the shuffle writers of all modules. */
+    /** Returns a selector over the shuffle writers of all modules. */
     public static ShuffleWriterSelector writers(Configuration configuration) {
         List<ShuffleWriterFactory> found = new ArrayList<>();
         ServiceLoader.load(ShuffleWriterFactory.class, Providers.class.getClassLoader())

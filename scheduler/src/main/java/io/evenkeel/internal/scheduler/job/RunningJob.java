@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningJob {
 
-    /** News of a job. */
+    /** A message about a job. */
     public sealed interface News {}
 
     public record Answer(PartitionIndex partition, EncodedRows rows) implements News {}
@@ -94,14 +94,14 @@ public final class RunningJob {
         return startNanos;
     }
 
-    /** Hands on an accepted answer, unless it exceeds the limit. Accumulator updates do not count. */
+    /** Delivers an accepted result, unless it exceeds the limit. Accumulator updates do not count. */
     public void answer(PartitionIndex partition, EncodedRows rows) {
         if (fits(rows)) {
             tell(new Answer(partition, rows));
         }
     }
 
-    /** Keeps an answer that may still be rolled back, in place of an earlier one. It counts towards the limit. */
+    /** Holds a result that may still be rolled back, in place of an earlier one. It counts towards the limit. */
     public void hold(PartitionIndex partition, EncodedRows rows) {
         EncodedRows replaced = held.remove(partition);
         resultBytes -= replaced == null ? 0 : replaced.bytes().length;
@@ -110,7 +110,7 @@ public final class RunningJob {
         }
     }
 
-    /** Hands on the answer that is held for a partition. */
+    /** Delivers the result that is held for a partition. */
     public void answerHeld(PartitionIndex partition) {
         EncodedRows rows = held.remove(partition);
         if (rows != null) {

@@ -88,7 +88,7 @@ public final class ShuffleCounts {
         writers.values().remove(shuffle);
     }
 
-    /** A stage has written its shuffle. */
+    /** Records that a stage has written its shuffle. */
     public void written(StageId stage) {
         ShuffleId shuffle = writers.get(stage);
         if (shuffle != null && !shuffle.isOfParts()) {

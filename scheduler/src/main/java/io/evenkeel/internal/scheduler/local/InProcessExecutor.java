@@ -35,8 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An executor in the driver's JVM: slots that run tasks on threads of their own, with memory and directories of its
- * own. It can be killed, and is then as gone as a process would be: its tasks report nothing more, its files can't be
- * read.
+ * own. It can be killed, and then behaves like a dead process: its tasks report nothing more, its files can't be read.
  *
  * <p>A cancelled task that does not end is interrupted repeatedly and finally abandoned: its end is reported, and
  * another thread takes its slot. Its later result is reported too, for the driver to discard.
@@ -48,7 +47,7 @@ public final class InProcessExecutor implements ExecutorHandle {
     /** How long a cancelled task may take to notice before its thread is interrupted, and between two interrupts. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** An end that is not reported would keep its job waiting for ever, so it is tried where the heap is short. */
+    /** An unreported end would block its job for ever, so the report is retried when the heap is short. */
     private static final int REPORT_TRIES = 10;
 
     private final ExecutorServices services;
@@ -71,7 +70,7 @@ public final class InProcessExecutor implements ExecutorHandle {
     private volatile boolean inHurry;
 
     /**
-     * Starts it.
+     * Starts the executor.
      *
      * @param reports receives the end of each attempt, mostly on the thread that ran it
      * @param cancelTimeout how long a task may continue after it was cancelled
@@ -156,7 +155,7 @@ public final class InProcessExecutor implements ExecutorHandle {
             try {
                 Thread.currentThread().setContextClassLoader(services.loader()); // an earlier task may have set another
                 outcome = task.run();
-            } catch (Throwable e) { // of the program's classes too, when they are asked what went wrong
+            } catch (Throwable e) { // also from user code that is called to describe a failure
                 outcome = new TaskOutcome.Failed(e, null, TaskMetrics.none());
             }
             forget(attempt);
@@ -244,7 +243,7 @@ public final class InProcessExecutor implements ExecutorHandle {
         report(attempt, new TaskOutcome.Failed(problem, null, TaskMetrics.none()));
     }
 
-    /** When it does not notice, its thread is interrupted, and given up in the end. */
+    /** If the task does not stop, its thread is interrupted and finally abandoned. */
     @Override
     public void cancel(TaskAttemptId attempt, String reason) {
         TaskRun task;
@@ -302,7 +301,7 @@ public final class InProcessExecutor implements ExecutorHandle {
         }
     }
 
-    /** Dies: nothing is reported any more, and what it wrote is gone. Idempotent. */
+    /** Simulates a crash: nothing more is reported, and its files are deleted. Idempotent. */
     void kill(String reason) {
         alive = false;
         stopTasks(reason);

@@ -53,7 +53,7 @@ public final class InProcessRunner extends DriverRunner {
         this(cluster, configuration, events, loader, files, Providers.localRules(configuration));
     }
 
-    /** The same with these rules. */
+    /** Starts the executors, with the given adaptive rules. */
     InProcessRunner(
             ExecutorSize cluster,
             Configuration configuration,

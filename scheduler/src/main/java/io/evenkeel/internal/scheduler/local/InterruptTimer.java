@@ -5,7 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Looks after cancelled tasks that did not notice by themselves. Thread-safe. */
+/** Schedules interrupts for cancelled tasks that do not stop by themselves. Thread-safe. */
 public final class InterruptTimer implements AutoCloseable {
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -14,7 +14,7 @@ public final class InterruptTimer implements AutoCloseable {
         return thread;
     });
 
-    /** Has something done after a while; never once the timer is closed, when executors end their tasks themselves. */
+    /** Schedules an action. Does nothing once the timer is closed, since executors then end their tasks themselves. */
     void later(Runnable look, long nanos) {
         try {
             var unused = timer.schedule(look, nanos, TimeUnit.NANOSECONDS);

@@ -205,7 +205,7 @@ final class DagScheduler {
         return found;
     }
 
-    /** Adds a stage, and those whose output it waits for; each before those that it needs itself. */
+    /** Adds a stage, and those whose output it waits for; each before its own dependencies. */
     private void require(StageState last, Set<StageState> found, boolean onlyForLaunches) {
         Deque<StageState> open = new ArrayDeque<>();
         open.push(last);
@@ -377,7 +377,7 @@ final class DagScheduler {
         }
     }
 
-    /** Forgets a job and the stages that it alone names; returns the attempts of these that still run. */
+    /** Forgets a job and the stages that only it references; returns the attempts of these that still run. */
     private List<RunningAttempt> leave(Job job, String reason) {
         jobs.remove(job.id());
         List<RunningAttempt> left = new ArrayList<>();
@@ -402,7 +402,7 @@ final class DagScheduler {
         return left;
     }
 
-    /** An attempt has ended: reports jobs that had failed and waited for it. */
+    /** Handles the end of an attempt, and reports failed jobs that were waiting for it. */
     void ended(TaskAttemptId attempt) {
         ended(attempt, Optional.empty());
     }

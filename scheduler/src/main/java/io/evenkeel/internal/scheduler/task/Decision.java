@@ -23,11 +23,11 @@ import java.util.Optional;
 public sealed interface Decision {
 
     /**
-     * An attempt is to run. It must be answered by an end of the attempt, or by the loss of the executor.
+     * Starts an attempt. It must be answered by the attempt's end or by the loss of the executor.
      *
      * @param job a job that needs the task; the task is not cancelled with it while another job needs it too
      * @param speculative whether it is a copy of an attempt that runs unusually long
-     * @param slice what it reads, if not the partition of its number as it was planned
+     * @param slice the data to read, if that is not the planned partition with the task's index
      * @param inputs for every input of the stage all its map outputs in map order; unmodifiable, and the same object
      *     for attempts that see the same outputs
      */
@@ -40,7 +40,7 @@ public sealed interface Decision {
             Map<ShuffleId, List<MapStatus>> inputs)
             implements Decision {}
 
-    /** An attempt is to stop; it still answers with its end, which may also be its success. */
+    /** Cancels an attempt; it still reports its end, which may be a success. */
     record CancelTask(TaskAttemptId attempt, ExecutorId executor, String reason) implements Decision {}
 
     /** The answer to {@link SchedulerEvent.CommitRequested}; a denied attempt must publish nothing. */
@@ -75,10 +75,10 @@ public sealed interface Decision {
      */
     record ReadDecided(StageId stage, ReadSite site, ReadPlan plan) implements Decision {}
 
-    /** Notice: an executor gets no tasks for a time, as so many have failed there. */
+    /** Notice: an executor is temporarily excluded after this many task failures. */
     record ExecutorExcluded(ExecutorId executor, int failures) implements Decision {}
 
-    /** Notice: an attempt of a stage begins, with so many tasks. */
+    /** Notice: a stage attempt begins with this many tasks. */
     record StageStarted(JobId job, StageId stage, StageAttempt attempt, int tasks) implements Decision {}
 
     /** Notice: an attempt of a stage has ended; attempts of its tasks may still run. */

@@ -6,12 +6,14 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Remembers where tasks failed, and which executors get none for a time. Confined to the scheduler's thread. */
+/**
+ * Tracks task failures by executor, and which executors are temporarily excluded. Confined to the scheduler's thread.
+ */
 final class FailingExecutors {
 
     private final ExclusionSettings settings;
 
-    /** When tasks failed, the last one last. */
+    /** The times of task failures, oldest first. */
     private final Map<ExecutorId, Deque<Long>> failures = new HashMap<>();
 
     private final Map<ExecutorId, Long> excludedUntil = new HashMap<>();

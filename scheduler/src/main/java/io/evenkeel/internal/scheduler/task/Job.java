@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A job that wants its result: the stages that it names, its result stage last. Confined to the scheduler's thread. */
+/** An unfinished job: the stages that it references, its result stage last. Confined to the scheduler's thread. */
 record Job(JobId id, List<StageState> stages, ResultStageState result) {
 
     /**
      * A job that has failed, while tasks that ran for it have not ended yet.
      *
      * @param job the job
-     * @param failure what to report when they have
-     * @param stillRunning these tasks; changes
-     * @param givenUp the messages on those that did not end; changes
+     * @param failure the failure to report once they have ended
+     * @param stillRunning these tasks; mutable
+     * @param givenUp the messages for abandoned tasks; mutable
      */
     record Ending(Job job, Decision.JobFailed failure, Set<TaskAttemptId> stillRunning, List<String> givenUp) {
 
@@ -35,7 +35,7 @@ record Job(JobId id, List<StageState> stages, ResultStageState result) {
             return new Decision.JobFailed(failure.job(), failure.code(), message, failure.cause());
         }
 
-        /** A stage that this job had named too is stopped: the job ends when these have ended too. */
+        /** Also waits for the attempts of a stopped stage, if this job references that stage. */
         void waitFor(StageState stage, List<RunningAttempt> attempts) {
             if (job.stages().contains(stage)) {
                 attempts.forEach(run -> stillRunning.add(run.id()));

@@ -15,7 +15,7 @@ final class OutputCommitCoordinator {
 
     private final Map<StageId, Map<PartitionIndex, TaskAttemptId>> holders = new TreeMap<>();
 
-    /** Gives the right to publish to this attempt, unless another one has it. */
+    /** Grants this attempt the right to commit, unless another one has it. Returns whether this attempt holds it. */
     boolean grant(TaskAttemptId attempt) {
         TaskAttemptId holder = holders.computeIfAbsent(attempt.stage(), stage -> new TreeMap<>())
                 .computeIfAbsent(attempt.partition(), partition -> attempt);
@@ -35,7 +35,7 @@ final class OutputCommitCoordinator {
         return holders.containsKey(stage);
     }
 
-    /** Takes the right back from this attempt, if it has it. */
+    /** Revokes this attempt's right to commit, if it has it. */
     void release(TaskAttemptId attempt) {
         Map<PartitionIndex, TaskAttemptId> ofStage = holders.get(attempt.stage());
         if (ofStage != null && ofStage.remove(attempt.partition(), attempt) && ofStage.isEmpty()) {

@@ -31,7 +31,7 @@ public record PoolSettings(boolean isFair, Map<String, Pool> pools) {
     /** The pool of jobs that name none. */
     public static final String DEFAULT_POOL = "default";
 
-    /** The first job comes first. */
+    /** Jobs are served in submission order. */
     static final PoolSettings FIFO = new PoolSettings(false, Map.of());
 
     public static final Setting<Boolean> MODE = Setting.of(

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
- * Has the rules decide how stages read, once for each site: a later job that reads the same gets the same plan, as long as its
- * shuffles are known. Confined to one thread.
+ * Applies the adaptive rules to decide how stages read, once for each site: a later job that reads the same gets the
+ * same plan, as long as its shuffles are known. Confined to one thread.
  */
 public final class ReadPlanner implements RuntimeStatistics {
 

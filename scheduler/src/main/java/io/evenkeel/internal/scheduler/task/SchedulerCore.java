@@ -89,7 +89,7 @@ public final class SchedulerCore {
         return dag.stateSize() + tasks.runningCount() + coordinator.size() == 0;
     }
 
-    /** Returns how many shuffles are remembered: those that were named by a job and not released. */
+    /** Returns how many shuffles are remembered: those that were referenced by a job and not released. */
     public int shuffleCount() {
         return tracker.size();
     }

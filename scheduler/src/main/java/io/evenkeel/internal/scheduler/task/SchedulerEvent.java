@@ -18,13 +18,13 @@ import java.util.Set;
 public sealed interface SchedulerEvent {
 
     /**
-     * A job is to run.
+     * Submits a job.
      *
-     * @param pool whose share of the slots it gets
+     * @param pool the scheduler pool whose slots it shares
      */
     record JobSubmitted(StageGraph graph, String pool) implements SchedulerEvent {
 
-        /** One that names no pool. */
+        /** Creates the event for the default pool. */
         public JobSubmitted(StageGraph graph) {
             this(graph, PoolSettings.DEFAULT_POOL);
         }
@@ -68,7 +68,7 @@ public sealed interface SchedulerEvent {
     /** An attempt ended without result, and runs no more. */
     record TaskFailed(TaskAttemptId attempt, ExecutorId executor, TaskFailure failure) implements SchedulerEvent {}
 
-    /** These attempts wait for something, and no others: their slots are lent to jobs of which nothing runs. */
+    /** The complete set of blocked attempts; their slots are lent to jobs that have no running task. */
     record TasksWait(Set<TaskAttemptId> attempts) implements SchedulerEvent {
 
         /** Copies the attempts. */
@@ -88,7 +88,8 @@ public sealed interface SchedulerEvent {
     record Tick(long nowMillis) implements SchedulerEvent {}
 
     /**
-     * No later job names this shuffle: its outputs are dropped, at once or when the last job that needs it has ended.
+     * No later job references this shuffle: its outputs are dropped, at once or when the last job that needs it has
+     * ended.
      */
     record ShuffleReleased(ShuffleId shuffle) implements SchedulerEvent {}
 }

@@ -9,14 +9,14 @@ import java.time.Duration;
 /**
  * The settings for retries and speculation. Immutable.
  *
- * @param maxTaskFailures so many failures of one task fail the job
- * @param maxConsecutiveStageAttempts so many attempts of a stage in a row that could not read their inputs fail the job
+ * @param maxTaskFailures this many failures of one task fail the job
+ * @param maxConsecutiveStageAttempts this many consecutive stage attempts with fetch failures fail the job
  * @param speculation whether slow tasks get a second copy
  * @param speculationMultiplier a task is slow when it runs this many times as long as the median of those that are done
  * @param speculationQuantile this share of a stage's tasks must be done before one can be called slow
  * @param exclusion when executors on which tasks fail get no more of them
  * @param pools how jobs share slots
- * @param placeWaitMillis for how long a task waits for a slot on an executor that caches its rows
+ * @param placeWaitMillis the locality wait: how long a task waits for a slot on an executor that caches its rows
  */
 public record SchedulingSettings(
         int maxTaskFailures,

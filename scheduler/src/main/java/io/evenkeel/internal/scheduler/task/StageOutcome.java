@@ -2,7 +2,7 @@ package io.evenkeel.internal.scheduler.task;
 
 /** How an attempt of a stage ended. */
 public enum StageOutcome {
-    /** Everything it was to do is done. */
+    /** All its tasks have succeeded. */
     SUCCEEDED,
     /** A map output it needs could not be read; another attempt follows, or its jobs fail. */
     FETCH_FAILED,

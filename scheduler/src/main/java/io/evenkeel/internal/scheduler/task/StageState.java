@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stage that at least one unfinished job names: which attempt of it launches tasks, if any, and which closed attempts
- * still have tasks that run. Confined to the scheduler's thread.
+ * The state of a stage that at least one unfinished job references: its active attempt, if any, and the closed attempts
+ * that still have running tasks. Confined to the scheduler's thread.
  */
 abstract sealed class StageState permits MapStageState, ResultStageState {
 
@@ -29,12 +29,12 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
     /** Inputs that were retained on an executor on which others could not be read. */
     private final Set<Map.Entry<ShuffleId, ExecutorId>> suspects = new HashSet<>();
 
-    /** Of partitions that are not done. */
+    /** The failure counts of unfinished partitions. */
     private final Map<PartitionIndex, Failures> failures = new HashMap<>();
 
     /**
-     * How often the work on a partition has failed. It is counted over all attempts of the stage: a task that ends its executor takes
-     * outputs with it that the stage reads, and so has the stage begin again.
+     * The failure counts of a partition, over all attempts of the stage: a task that kills its executor also destroys
+     * map outputs that the stage reads, and so restarts the stage.
      */
     static final class Failures {
         int failures;
@@ -64,7 +64,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
     /** Returns whether a success of this set may still count. */
     abstract boolean accepts(TaskSet set);
 
-    /** Returns the unfinished jobs that name the stage. */
+    /** Returns the unfinished jobs that reference the stage. */
     Set<JobId> jobs() {
         return jobs;
     }
@@ -80,7 +80,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         return set;
     }
 
-    /** No more launches from the active attempt. */
+    /** Stops launching tasks from the active attempt. */
     void close() {
         if (active != null && active.anyRunning()) {
             closed.add(active);
@@ -88,7 +88,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         active = null;
     }
 
-    /** Forgets closed attempts of which nothing runs. */
+    /** Removes closed attempts that have no running tasks. */
     void forgetEnded() {
         closed.removeIf(set -> !set.anyRunning());
     }
@@ -107,7 +107,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         return failures.computeIfAbsent(partition, unknown -> new Failures());
     }
 
-    /** The partition is done: returns the attempts at it that still run. */
+    /** Marks a partition as done and returns its attempts that still run. */
     List<RunningAttempt> done(PartitionIndex partition) {
         failures.remove(partition);
         List<RunningAttempt> late = new ArrayList<>();

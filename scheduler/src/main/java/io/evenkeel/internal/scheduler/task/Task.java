@@ -90,7 +90,7 @@ final class Task {
         return ++counted().failures;
     }
 
-    /** Counts one that was not the task's fault. */
+    /** Counts a failure that was not the task's fault, and returns the new count. */
     int countMishap(ExecutorId executor) {
         failedOn.add(executor);
         return ++counted().mishaps;

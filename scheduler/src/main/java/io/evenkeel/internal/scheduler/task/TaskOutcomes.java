@@ -45,7 +45,7 @@ final class TaskOutcomes {
         this.decisions = decisions;
     }
 
-    /** An attempt did its work. Whether that counts depends on what has happened since it was launched. */
+    /** Handles a successful attempt. Whether it counts depends on what has happened since its launch. */
     void succeeded(SchedulerEvent.TaskSucceeded success) {
         Optional<MapStatus> output = success.output();
         Optional<RunningAttempt> ended = tasks.end(success.attempt(), success.executor());
@@ -158,7 +158,7 @@ final class TaskOutcomes {
         }
     }
 
-    /** An attempt ended without result. */
+    /** Handles an attempt that ended without a result. */
     void failed(TaskAttemptId attempt, ExecutorId executor, TaskFailure failure) {
         tasks.end(attempt, executor).ifPresent(run -> {
             coordinator.release(attempt);
@@ -272,7 +272,7 @@ final class TaskOutcomes {
                         .toList());
     }
 
-    /** An executor is gone, with its attempts and its map outputs. */
+    /** Handles the loss of an executor, with its attempts and its map outputs. */
     void executorLost(ExecutorId executor) {
         if (!executors.lose(executor)) {
             return;

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Assigns tasks to free slots, in the order of jobs. An attempt that waits lends its slot to a job of which nothing
- * runs, since that job may be what it waits for. Confined to the scheduler's thread.
+ * Assigns tasks to free slots, in the order of jobs. An attempt that waits lends its slot to a job that has no running
+ * task, since that job may be what it waits for. Confined to the scheduler's thread.
  */
 final class TaskScheduler {
 
@@ -35,7 +35,7 @@ final class TaskScheduler {
     private final SchedulingSettings settings;
     private final Decisions decisions;
     private final Map<TaskAttemptId, RunningAttempt> running = new LinkedHashMap<>();
-    /** Of jobs that run, where pools matter. */
+    /** The pool of each running job; only under fair scheduling. */
     private final Map<JobId, String> pools = new HashMap<>();
 
     private final FailingExecutors failing;
@@ -93,7 +93,7 @@ final class TaskScheduler {
         }
     }
 
-    /** Gives one slot after the other to the pool that has the best claim; within a pool the first job comes first. */
+    /** Assigns slots one at a time to the pool that is first in fair order; jobs within a pool are served FIFO. */
     private void launchInTurns(Map<StageState, JobId> stages) {
         Map<String, Deque<Map.Entry<StageState, JobId>>> waitingByPool = new LinkedHashMap<>();
         stages.entrySet()
@@ -231,7 +231,7 @@ final class TaskScheduler {
         }
     }
 
-    /** A partition that is just being published is left alone until the attempt that does it has ended. */
+    /** Returns false while an attempt holds the right to commit the task's partition. */
     boolean isLaunchable(Task task) {
         return !coordinator.isHeld(task.set().stage().spec().id(), task.partition());
     }

@@ -93,14 +93,14 @@ final class TaskSet {
         return List.copyOf(slow);
     }
 
-    /** The partition has to be done, also if it was done before. */
+    /** Marks a partition as required, even if it was done before. */
     void require(PartitionIndex partition) {
         Task task = tasks.computeIfAbsent(partition, index -> new Task(this, index));
         task.setDone(false);
         waitIfIdle(task);
     }
 
-    /** The partition is done: returns the attempts at it that still run. */
+    /** Marks a partition as done and returns its attempts that still run. */
     List<RunningAttempt> done(PartitionIndex partition) {
         Task task = tasks.get(partition);
         if (task == null) {

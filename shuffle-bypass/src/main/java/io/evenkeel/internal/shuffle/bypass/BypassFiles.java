@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that an attempt writes to, each made when there is something for it: the output, and a temporary file, to which the
+ * The files that an attempt writes to, each created on first use: the output, and a temporary file to which the
  * reducers' chunks are appended in turn each time memory is short.
  *
  * <p>Confined to the task's thread. The files belong to the attempt's {@link AttemptFiles}.
@@ -26,7 +26,7 @@ final class BypassFiles implements SegmentSink {
     private final ShuffleWriteContext context;
     private final AttemptFiles files;
 
-    /** Of the file that is written to: never both at a time. */
+    /** The write buffer that both files share; only one is written at a time. */
     private final byte[] buffer;
 
     private @Nullable ShuffleCommit output;
@@ -42,7 +42,7 @@ final class BypassFiles implements SegmentSink {
         this.buffer = new byte[ShuffleCommit.bufferBytes(context.settings())];
     }
 
-    /** The map output, which is made complete by its commit. */
+    /** Returns the map output, which its commit completes. */
     ShuffleCommit output() throws IOException {
         ShuffleCommit commit = output;
         if (commit == null) {
@@ -75,7 +75,7 @@ final class BypassFiles implements SegmentSink {
     @Override
     public void end() {}
 
-    /** Ends the temporary file, and opens it to read; null if there is none. */
+    /** Finishes the temporary file and returns it opened for reading; null if there is none. */
     @Nullable
     ReadableFile openTemporary() throws IOException {
         if (path == null || file == null || out == null) {

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gathers each reducer's rows in a segment of its own. As long as the page cache holds shuffle files, full chunks go to the data
- * file at once. Later ones stay together: the segments are put one after the other into the data file at the end, as they are,
- * and what memory doesn't hold of them waits in a temporary file.
+ * Buffers each reducer's rows in a separate segment. While shuffle files fit in the page cache, full chunks go to the
+ * data file at once. Later chunks are grouped by reducer: on commit the segments are concatenated unchanged into the
+ * data file, and until then chunks that do not fit in memory are spilled to a temporary file.
  *
- * <p>Rows of one reducer and layout keep the order they came in.
+ * <p>Rows of one reducer and layout keep their arrival order.
  *
  * <p>Confined to the task's thread. After a failure it can only be aborted.
  */

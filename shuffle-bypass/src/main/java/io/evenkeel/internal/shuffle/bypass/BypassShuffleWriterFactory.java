@@ -11,7 +11,7 @@ import io.evenkeel.internal.shuffle.segment.BufferForecast;
 import java.io.IOException;
 
 /**
- * Opens bypass writers. They take any number of reducers, but are worth it up to so many only.
+ * Opens bypass writers. They support any number of reducers, but only pay off up to a threshold.
  *
  * <p>Thread-safe.
  */

@@ -1,4 +1,7 @@
-/** The bypass writer: few reducers, no sort; each reducer's rows are written apart and put one after the other at the end. */
+/**
+ * The bypass writer, for few reducers: it writes each reducer's rows separately, without sorting, and concatenates them
+ * at the end.
+ */
 @NullMarked
 package io.evenkeel.internal.shuffle.bypass;
 

@@ -19,7 +19,7 @@ final class DataFileSink implements SegmentSink {
     private final AttemptFiles files;
     private final byte[] buffer;
 
-    /** How long each reducer's file is; 0 if this task has not written to it. */
+    /** The length of each reducer's file; 0 if this task has not written to it. */
     private final long[] lengths;
 
     private int reducer;
@@ -62,7 +62,7 @@ final class DataFileSink implements SegmentSink {
         out = null;
     }
 
-    /** All files that were written to are the shuffle's from now on. */
+    /** Hands all written files over to the shuffle and returns their lengths. */
     long[] release() {
         for (int each = 0; each < lengths.length; each++) {
             if (lengths[each] > 0) {
@@ -72,7 +72,7 @@ final class DataFileSink implements SegmentSink {
         return lengths;
     }
 
-    /** How long the longest file is that was written to. */
+    /** Returns the length of the longest file written to. */
     long longest() {
         long longest = 0;
         for (long length : lengths) {

@@ -9,24 +9,24 @@ interface DataFiles {
 
     FileFamily family();
 
-    /** Where the index of the task's output goes: next to the data. */
+    /** Returns the path of the output's index file, next to the data. */
     Path index();
 
-    /** How long a reducer's file is before the task writes to it; 0 if it is not there. */
+    /** Returns the length of a reducer's file before the task writes to it; 0 if it does not exist. */
     long start(int reducer);
 
     /**
-     * The output can be read.
+     * Reports that the output is committed and readable.
      *
-     * @param lengths how long each reducer's file is; 0 for one that got nothing
+     * @param lengths the length of each reducer's file; 0 for a reducer that received no rows
      */
     void committed(long[] lengths);
 
     /**
-     * The attempt is over without an output.
+     * Reports that the attempt ended without an output.
      *
-     * @param isClean whether nothing of it is left in the files
-     * @throws IOException if files that nobody needs any more could not be deleted
+     * @param isClean whether none of its bytes remain in the files
+     * @throws IOException if unused files could not be deleted
      */
     void aborted(boolean isClean) throws IOException;
 }

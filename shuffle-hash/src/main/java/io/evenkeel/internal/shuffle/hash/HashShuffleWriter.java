@@ -16,10 +16,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Writes each reducer's rows to a data file of its own, which stays; the index says where in the files this output's chunks
- * are. An attempt that fails deletes the files it made, and cuts those it appended to back to what they were.
+ * Writes each reducer's rows to a data file of its own, which is never merged; the index records the positions of this
+ * output's chunks. An attempt that fails deletes the files it created, and truncates those it appended to back to their
+ * previous lengths.
  *
- * <p>Rows of one reducer and layout keep the order they came in.
+ * <p>Rows of one reducer and layout keep their arrival order.
  *
  * <p>Confined to the task's thread. After a failure it can only be aborted.
  */

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Data files of one attempt alone; their names carry it. Immutable. */
+/** Data files that belong to a single attempt, whose id is part of their names. Immutable. */
 final class OwnDataFiles implements DataFiles {
 
     private final FileFamily family;

@@ -3,7 +3,7 @@ package io.evenkeel.internal.shuffle.sort;
 import java.nio.file.Path;
 
 /**
- * One spill: a file of chunks like a data file, and a file that says where they are. Immutable.
+ * One spill: a file of chunks like a data file, and an index file with their positions. Immutable.
  *
  * <pre>
  * rows file, per reducer that gets something: int reducer, int length of the row, the row

@@ -12,10 +12,10 @@ import io.evenkeel.internal.shuffle.format.ReducerWriter;
 import io.evenkeel.internal.storage.ReadableFile;
 import java.io.IOException;
 
-/** Reads a spill from begin to end; its chunks are copied as they are. */
+/** Reads a spill sequentially; its chunks are copied without decoding. */
 final class ChunkSpillCursor implements ReducerSource {
 
-    /** How many bytes of heap it takes, unless a row is larger. */
+    /** The heap bytes needed, unless an index row is larger. */
     static final int BUFFER_BYTES = 512;
 
     private static final int ROW_HEADER_BYTES = 2 * Integer.BYTES;

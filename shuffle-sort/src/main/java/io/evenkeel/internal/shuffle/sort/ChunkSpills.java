@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The spills of one attempt, oldest first. When there get many, neighbours are merged, so that neither open files nor
- * memory grow with the data.
+ * The spills of one attempt, oldest first. When there are many, adjacent spills are merged, so that neither open files
+ * nor memory grow with the data.
  *
- * <p>Unlike the runs of a {@link io.evenkeel.internal.sort.Sorter} they hold chunks as a data file does, ordered by reducer only:
- * merging copies chunks and takes no record apart.
+ * <p>Unlike the runs of a {@link io.evenkeel.internal.sort.Sorter} they hold chunks as a data file does, ordered by
+ * reducer only: merging copies chunks and decodes no records.
  *
  * <p>Confined to the task's thread. The files belong to the attempt's {@link AttemptFiles}.
  */
@@ -59,7 +59,7 @@ final class ChunkSpills {
         this.dataBuffer = dataBuffer;
     }
 
-    /** How many bytes of heap it takes, besides the encoder and the buffer it is given. */
+    /** Returns the heap bytes needed, excluding the encoder and the caller's buffer. */
     static long memoryBytes() {
         return ROW_BUFFER_BYTES + (long) EXPECTED_CURSORS * ChunkSpillCursor.BUFFER_BYTES;
     }
@@ -68,7 +68,7 @@ final class ChunkSpills {
         return spills.isEmpty();
     }
 
-    /** How many files of chunks there are now. */
+    /** Returns the current number of spills. */
     int count() {
         return spills.size();
     }
@@ -81,7 +81,7 @@ final class ChunkSpills {
         }
     }
 
-    /** All spills, ready to be merged with what is in memory. */
+    /** Returns cursors over all spills, for merging with the records in memory. */
     List<ChunkSpillCursor> open() throws IOException {
         return open(spills);
     }

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * The bytes of the records in memory, in pages. A page holds records of one layout; each layout has a page that is being
- * filled. A record that is larger than a page gets one of its own. Pages are on the heap or outside it, as {@link Pages}
- * says; the first may be its owner's.
+ * The bytes of the records in memory, in pages. A page holds records of one layout; each layout has a page that is
+ * being filled. A record that is larger than a page gets one of its own. {@link Pages} decides whether pages are
+ * on-heap or off-heap; the owner may supply the first page.
  *
  * <p>The offsets in its pages fit into 27 bits.
  *
@@ -35,13 +35,13 @@ final class LayoutPages {
     private final Pages pages;
     private int[] layouts = new int[16];
 
-    /** By page: the length of the record that has it alone; {@link #NONE} where there are many. */
+    /** By page: the length of its only record; {@link #NONE} for a shared page. */
     private int[] alone = new int[16];
 
-    /** By page: the row count of the record that has it alone. */
+    /** By page: the row count of its only record. */
     private int[] rowsAlone = new int[16];
 
-    /** A record that was copied from outside the heap. */
+    /** The buffer for a record copied from off-heap memory. */
     private byte[] copy = new byte[0];
 
     private long bytes;
@@ -59,27 +59,27 @@ final class LayoutPages {
         this.pages = pages;
     }
 
-    /** How many pages there are. */
+    /** Returns the number of pages. */
     int count() {
         return pages.count();
     }
 
-    /** Whether the pointers can't tell any more pages apart. */
+    /** Returns whether the pointers cannot address any more pages. */
     boolean isFull() {
         return pages.isFull();
     }
 
-    /** What was granted for the pages. */
+    /** Returns the memory granted for the pages. */
     long heldBytes() {
         return pages.heldBytes();
     }
 
-    /** Whether there are too many layouts for one more. */
+    /** Returns whether adding this layout would exceed the layout limit. */
     boolean isCrowded(int newLayout) {
         return layoutCount >= MAX_LAYOUTS && !holds(newLayout);
     }
 
-    /** Layouts of the records in memory. */
+    /** Returns the number of layouts in memory. */
     int layoutCount() {
         return layoutCount;
     }
@@ -92,7 +92,7 @@ final class LayoutPages {
         return layouts[page];
     }
 
-    /** Says which layout the records that follow have. */
+    /** Sets the layout of the following records. */
     void select(int newLayout) {
         if (newLayout == layout) {
             return;
@@ -114,23 +114,23 @@ final class LayoutPages {
         capacity = filling == NONE ? 0 : pages.capacity(filling);
     }
 
-    /** Whether the page being filled takes a record of this length. */
+    /** Returns whether a record of this length fits in the current page. */
     boolean hasRoom(int length) {
         return filling != NONE && length <= capacity - filled - HEADER_BYTES;
     }
 
-    /** The size of page that fits how much there is: small tasks take little, large ones need few pages. */
+    /** Returns a page size that grows with the data, so small tasks use little memory and large ones few pages. */
     int pageBytes() {
         long quarter = Long.highestOneBit(Math.max(1, bytes / 4));
         return (int) Math.max(MIN_PAGE_BYTES, Math.min(MAX_PAGE_BYTES, quarter));
     }
 
-    /** Whether a record of this length gets a page of its own. */
+    /** Returns whether a record of this length gets a page of its own. */
     boolean isLarge(int length) {
         return length > pageBytes() - HEADER_BYTES;
     }
 
-    /** Adds an empty page of a size, which becomes the one that is filled; false if the memory can't be had. */
+    /** Adds an empty page and makes it the current page. Returns false if memory is unavailable. */
     boolean addPage(int size) throws IOException {
         if (!pages.add(size, size)) {
             return false;
@@ -139,7 +139,7 @@ final class LayoutPages {
         return true;
     }
 
-    /** Adds an empty page whose memory its owner holds, which becomes the one that is filled. */
+    /** Adds an empty page whose memory the owner has reserved, and makes it the current page. */
     void adoptPage(byte[] page) {
         pages.adopt(page);
         beginPage();
@@ -154,7 +154,7 @@ final class LayoutPages {
     /**
      * Copies a record into a page of its own, where it is at offset 0.
      *
-     * @return the page's number; {@link #NONE} if the memory can't be had
+     * @return the page's number; {@link #NONE} if memory is unavailable
      */
     int putAlone(byte[] source, int offset, int length, int rows) throws IOException {
         if (!pages.add(length, length)) {
@@ -180,12 +180,12 @@ final class LayoutPages {
         return at;
     }
 
-    /** The number of the page being filled. */
+    /** Returns the number of the current page. */
     int filling() {
         return filling;
     }
 
-    /** Gives the record at a place to a reducer's writer. */
+    /** Writes the record at a page and offset to a reducer's writer. */
     void write(int page, int offset, ReducerWriter out) throws IOException {
         boolean isAlone = alone[page] != NONE;
         int length = isAlone ? alone[page] : pages.getInt(page, offset);
@@ -207,7 +207,7 @@ final class LayoutPages {
         out.batch(layouts[page], copy, 0, length, rows);
     }
 
-    /** Forgets all pages and gives their memory back. */
+    /** Drops all pages and releases their memory. */
     void reset() {
         Arrays.fill(fillingOf, NONE);
         bytes = 0;
@@ -219,7 +219,7 @@ final class LayoutPages {
         pages.clear();
     }
 
-    /** Takes note of the page that was added. */
+    /** Registers the page that was just added. */
     private int added(int lengthAlone) {
         int page = pages.count() - 1;
         if (page == layouts.length) {

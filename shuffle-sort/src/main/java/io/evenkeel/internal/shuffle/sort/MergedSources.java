@@ -4,7 +4,7 @@ import io.evenkeel.internal.shuffle.format.ReducerWriter;
 import java.io.IOException;
 import java.util.List;
 
-/** Several sources as one: a reducer gets what each holds for it, in the order of the sources. */
+/** Merges several sources: a reducer's records are concatenated in source order. */
 final class MergedSources implements ReducerSource {
 
     private final List<? extends ReducerSource> sources;

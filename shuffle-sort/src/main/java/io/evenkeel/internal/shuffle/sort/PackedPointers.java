@@ -1,7 +1,7 @@
 package io.evenkeel.internal.shuffle.sort;
 
 /**
- * A record's reducer and its place in memory, packed into a long, so that sorting moves eight bytes per record.
+ * A record's reducer and its memory address, packed into a long, so that sorting moves eight bytes per record.
  *
  * <pre>
  * 63            40 39       27 26             0

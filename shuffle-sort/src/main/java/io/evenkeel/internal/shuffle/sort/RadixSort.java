@@ -3,11 +3,11 @@ package io.evenkeel.internal.shuffle.sort;
 import java.util.Arrays;
 
 /**
- * Sorts packed pointers by their reducer, stably: records of one reducer stay in the order they came.
+ * Sorts packed pointers by their reducer, stably: records of one reducer keep their arrival order.
  *
- * <p>A least-significant-digit radix sort, a byte at a time (Knuth, The Art of Computer Programming 5.2.5): for each byte
- * of the reducer number count how often each value occurs, turn the counts into places, and move every pointer to its
- * place in the other array. A byte that is the same everywhere is passed over.
+ * <p>A least-significant-digit radix sort, a byte at a time (Knuth, The Art of Computer Programming 5.2.5): for each
+ * byte of the reducer number count how often each value occurs, turn the counts into offsets, and move every pointer to
+ * its position in the other array. A byte that is the same everywhere is skipped.
  */
 final class RadixSort {
 
@@ -19,7 +19,7 @@ final class RadixSort {
     /**
      * Sorts the first {@code count} pointers.
      *
-     * @param scratch as long as {@code pointers}; what is in it is lost
+     * @param scratch as long as {@code pointers}; its contents are overwritten
      * @return the array that holds the result, one of the two
      */
     static long[] sort(long[] pointers, long[] scratch, int count) {
@@ -40,7 +40,7 @@ final class RadixSort {
         return from;
     }
 
-    /** Fills in where each digit's first pointer goes; false if all have the same digit. */
+    /** Computes each digit's start offset. Returns false if all pointers have the same digit. */
     private static boolean place(long[] pointers, int count, int shift, int[] places) {
         Arrays.fill(places, 0);
         for (int i = 0; i < count; i++) {

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The array structure: encoded records in pages, and pointers to them that are sorted by reducer. What memory doesn't
- * hold is spilled, sorted.
+ * A sort buffer: encoded records in pages, and pointers to them that are sorted by reducer. Records that do not fit in
+ * memory are spilled in sorted order.
  *
- * <p>Records of one reducer and layout keep the order they came in.
+ * <p>Records of one reducer and layout keep their arrival order.
  *
- * <p>Memory: what spilling needs, and a first page, is acquired at the start, so that a spill acquires nothing and a
- * record can always be taken. Further pages and pointers are acquired as they grow. Acquiring can call {@link #spill} on
- * this very array; nothing that was looked at before is relied on after.
+ * <p>Memory: the memory for spilling, and a first page, is acquired at the start, so that a spill acquires nothing and
+ * a record can always be accepted. Further pages and pointers are acquired on demand. Acquiring can call {@link #spill}
+ * on this array, so state read before an acquisition is not relied on after it.
  *
  * <p>Confined to the task's thread. After a failure it can only be closed.
  */
@@ -43,7 +43,7 @@ final class RecordArray implements MemoryConsumer {
     private int layout = NO_LAYOUT;
     private long records;
 
-    /** Makes an array that holds nothing, not even what it needs at least: {@link #start} before the first record. */
+    /** Creates an array that holds no memory yet; call {@link #start} before the first record. */
     RecordArray(TaskMemory memory, ChunkSpills spills, RecordPointers pointers) {
         this.held = memory.lease(this);
         this.spills = spills;
@@ -51,7 +51,7 @@ final class RecordArray implements MemoryConsumer {
         this.pages = new LayoutPages(memory.pages(this));
     }
 
-    /** Takes what it needs at least, and what its writer needs, and keeps that until it is closed. */
+    /** Acquires the minimum memory of this array and its writer, and holds it until close. */
     void start(ShuffleSpec spec, long ofWriter) throws IOException {
         long least = ChunkSpills.memoryBytes()
                 + pointers.memoryBytes(RecordPointers.INITIAL_CAPACITY)
@@ -65,7 +65,7 @@ final class RecordArray implements MemoryConsumer {
         return "sort writer";
     }
 
-    /** Whether records can be inserted, or the insertion be ended. */
+    /** Returns whether records can be inserted, or the insertion can be ended. */
     boolean isOpen() {
         return phase == Phase.INSERTING;
     }
@@ -75,7 +75,7 @@ final class RecordArray implements MemoryConsumer {
         return records;
     }
 
-    /** Takes a record, which is a batch of some rows; its bytes are copied. */
+    /** Inserts a record, which is a batch of rows; its bytes are copied. */
     void insert(int reducer, int recordLayout, byte[] bytes, int offset, int length, int rows) throws IOException {
         if (recordLayout != layout) {
             select(recordLayout);
@@ -105,7 +105,7 @@ final class RecordArray implements MemoryConsumer {
         int capacity = pointers.nextCapacity();
         long wanted = pointers.memoryBytes(capacity);
         boolean granted = capacity > pointers.capacity() && held.grow(wanted);
-        if (pointers.hasRoom()) { // acquiring spilled
+        if (pointers.hasRoom()) { // the acquisition caused a spill
             held.shrink(granted ? wanted : 0);
         } else if (granted) {
             long old = pointers.memoryBytes(pointers.capacity());
@@ -116,7 +116,7 @@ final class RecordArray implements MemoryConsumer {
         }
     }
 
-    /** Gets a page for records of this length; false if they are too large for one, or there is no memory. */
+    /** Adds a page for a record of this length. Returns false if it is too large or memory is unavailable. */
     private boolean makeRoom(int length) throws IOException {
         if (pages.isFull()) {
             spillAll();
@@ -137,7 +137,7 @@ final class RecordArray implements MemoryConsumer {
         return true;
     }
 
-    /** Gives a record a page of its own, or a spill of its own if memory has no place for it. */
+    /** Stores a record in its own page, or in its own spill if memory is unavailable. */
     private void insertLarge(int reducer, byte[] bytes, int offset, int length, int rows) throws IOException {
         ReducerWriter.checkLength(length);
         int page = pages.putAlone(bytes, offset, length, rows);
@@ -145,11 +145,11 @@ final class RecordArray implements MemoryConsumer {
             pointers.add(reducer, page, 0);
             return;
         }
-        spillAll(); // what came before has to stay before
+        spillAll(); // earlier records must stay first
         spillSource(new SingleRecord(reducer, layout, bytes, offset, length, rows));
     }
 
-    /** Spills only when that gives memory back: the fixed part stays. */
+    /** Spills only if that frees memory; the fixed part is never released. */
     @Override
     public void spill(long wantedBytes) throws IOException {
         if (phase == Phase.INSERTING && held.bytes() + pages.heldBytes() > fixedBytes) {
@@ -173,7 +173,7 @@ final class RecordArray implements MemoryConsumer {
         phase = Phase.INSERTING;
     }
 
-    /** Ends the insertion: all records, ordered by reducer. They are read before it is closed. */
+    /** Ends the insertion and returns all records, ordered by reducer. They must be read before close. */
     ReducerSource sorted() throws IOException {
         if (phase != Phase.INSERTING) {
             throw new IllegalStateException("the sort writer is " + phase);
@@ -184,7 +184,7 @@ final class RecordArray implements MemoryConsumer {
         return sources.size() == 1 ? sources.get(0) : new MergedSources(sources);
     }
 
-    /** Gives the memory back. The files are the attempt's. Idempotent. */
+    /** Releases the memory. The files belong to the attempt. Idempotent. */
     void close() {
         phase = Phase.CLOSED;
         pages.reset();

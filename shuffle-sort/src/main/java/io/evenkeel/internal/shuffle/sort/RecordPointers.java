@@ -1,29 +1,29 @@
 package io.evenkeel.internal.shuffle.sort;
 
 /**
- * Pointers to the records in memory, each with the reducer it is for, and what sorting them takes. Counts no memory: its
- * owner does.
+ * Pointers to the records in memory, each with its reducer, and the scratch space to sort them. The owner accounts for
+ * the memory.
  *
  * <p>Confined to one thread.
  */
 abstract sealed class RecordPointers permits PackedRecordPointers, WideRecordPointers {
 
-    /** How many pointers it takes when it is new or reset. */
+    /** The capacity when new or reset. */
     static final int INITIAL_CAPACITY = 1024;
 
     private int count;
 
-    /** The smallest ones that can tell so many reducers apart. */
+    /** Returns the most compact pointers that can address this many reducers. */
     static RecordPointers forReducers(int reducers) {
         return reducers < PackedPointers.MAX_PARTITIONS ? new PackedRecordPointers() : new WideRecordPointers();
     }
 
-    /** How many bytes of heap this many pointers take. */
+    /** Returns the heap bytes needed for this many pointers. */
     abstract long memoryBytes(int capacity);
 
     abstract int capacity();
 
-    /** The next larger capacity; the same one if there is none. */
+    /** Returns the next larger capacity, or the current one if that is the maximum. */
     abstract int nextCapacity();
 
     abstract void grow(int capacity);
@@ -42,7 +42,7 @@ abstract sealed class RecordPointers permits PackedRecordPointers, WideRecordPoi
 
     abstract void set(int index, int reducer, int page, int offset);
 
-    /** Sorts by reducer; records of one reducer stay in the order they came. */
+    /** Sorts stably by reducer. */
     abstract void sort();
 
     abstract int reducer(int index);
@@ -51,7 +51,7 @@ abstract sealed class RecordPointers permits PackedRecordPointers, WideRecordPoi
 
     abstract int offset(int index);
 
-    /** Forgets all pointers and goes back to the initial capacity. */
+    /** Removes all pointers and restores the initial capacity. */
     final void reset() {
         count = 0;
         if (capacity() > INITIAL_CAPACITY) {

@@ -3,7 +3,7 @@ package io.evenkeel.internal.shuffle.sort;
 import io.evenkeel.internal.shuffle.format.ReducerWriter;
 import java.io.IOException;
 
-/** One record that there is no memory for, straight from its caller's array. */
+/** A single record that does not fit in memory, read directly from the caller's array. */
 final class SingleRecord implements ReducerSource {
 
     private final int reducer;

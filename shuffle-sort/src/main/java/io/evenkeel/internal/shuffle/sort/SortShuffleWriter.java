@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts serialised batches, each as one record, into a {@link RecordArray}, and at the end merges what was spilled, by copying chunks, with what
- * is in memory; with nothing spilled the records go straight to the data file.
+ * Inserts each serialised batch as one record into a {@link RecordArray}. On commit it merges the spills, by copying
+ * chunks, with the records in memory; without spills the records go straight to the data file.
  *
- * <p>Records of one reducer and layout keep the order they came in.
+ * <p>Records of one reducer and layout keep their arrival order.
  *
- * <p>Memory: what spilling and committing need, and a first page, is acquired at the start, so that neither acquires
- * anything and a record can always be taken.
+ * <p>Memory: the memory for spilling and committing, and a first page, is acquired at the start, so that neither
+ * acquires anything and a record can always be accepted.
  *
  * <p>Confined to the task's thread. After a failure it can only be aborted.
  */
@@ -71,7 +71,7 @@ final class SortShuffleWriter implements ShuffleWriter {
     /**
      * Opens the writer of an attempt.
      *
-     * @param pointers can tell the reducers apart
+     * @param pointers must be able to address all reducers
      */
     static SortShuffleWriter open(ShuffleSpec spec, MapIndex map, ShuffleWriteContext context, RecordPointers pointers)
             throws IOException {
@@ -86,7 +86,7 @@ final class SortShuffleWriter implements ShuffleWriter {
         }
     }
 
-    /** What it puts records into. */
+    /** Returns the array that holds the records. */
     RecordArray array() {
         return array;
     }
@@ -165,7 +165,7 @@ final class SortShuffleWriter implements ShuffleWriter {
         }
     }
 
-    /** Frees memory, and removes what was spilled; the output too, if it is not committed. */
+    /** Frees memory and deletes the spills, and also the output if it is not committed. */
     private void end(@Nullable Throwable cause) {
         array.close();
         encoder.close();

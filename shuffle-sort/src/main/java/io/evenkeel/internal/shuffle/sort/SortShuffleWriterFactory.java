@@ -10,8 +10,8 @@ import io.evenkeel.internal.shuffle.Suitability;
 import java.io.IOException;
 
 /**
- * Opens sort writers, which serve every exchange: rows stay bytes, and pointers to them are sorted, as wide as the number of
- * reducers needs.
+ * Opens sort writers, which serve every exchange: rows stay serialised, and only pointers to them are sorted. The
+ * pointer width depends on the number of reducers.
  *
  * <p>Thread-safe: holds no state.
  */

@@ -14,7 +14,7 @@ import java.util.Arrays;
  */
 final class WideRecordPointers extends RecordPointers {
 
-    /** Longs for each pointer: a pair, and as much to sort in. */
+    /** Longs per pointer: a pair, and as much scratch space for sorting. */
     private static final int LONGS = 4;
 
     private static final int MAX_CAPACITY = (1 << 30) / LONGS;

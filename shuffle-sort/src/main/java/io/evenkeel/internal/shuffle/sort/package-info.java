@@ -1,6 +1,4 @@
-/**
- * The sort writer: records stay bytes in pages, and only pointers to them are sorted.
- */
+/** The sort writer: records stay serialised in pages, and only pointers to them are sorted. */
 @NullMarked
 package io.evenkeel.internal.shuffle.sort;
 

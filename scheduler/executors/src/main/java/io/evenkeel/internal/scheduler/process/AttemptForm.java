@@ -9,7 +9,7 @@ import io.evenkeel.internal.rpc.MessageInput;
 import io.evenkeel.internal.rpc.MessageOutput;
 import java.io.IOException;
 
-/** How messages name an attempt: by four numbers. Stateless. */
+/** The wire format of an attempt id: four integers. Stateless. */
 final class AttemptForm {
 
     private AttemptForm() {}

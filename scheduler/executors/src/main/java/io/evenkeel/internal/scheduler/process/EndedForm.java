@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The end of an attempt on its way to the driver. All but plain answers travel as objects. Stateless. */
+/** The wire format of an attempt's end. All but simple results use Java serialisation. Stateless. */
 final class EndedForm implements MessageForm<ToDriver.Ended> {
 
     @Override

@@ -6,11 +6,11 @@ import io.evenkeel.internal.launcher.LauncherSettings;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many executors there are, and how large each is. Immutable.
+ * The number and size of the executors. Immutable.
  *
- * @param executors processes
- * @param slots how many tasks each runs at a time
- * @param heap of each
+ * @param executors the number of processes
+ * @param slots the number of concurrent tasks in each
+ * @param heap the heap size of each
  */
 record ExecutorProcesses(int executors, int slots, ByteSize heap) {
 

@@ -19,7 +19,7 @@ final class ProcessEnd {
 
     private volatile boolean isExpected;
 
-    /** Ends the process, also where a shutdown hook of the program does not end. */
+    /** Ends the process, even if a shutdown hook of the program hangs. */
     void come() {
         isExpected = true;
         Thread last = new Thread(

@@ -72,7 +72,7 @@ public final class ProcessRunner extends DriverRunner {
     private final AtomicInteger nextExecutor = new AtomicInteger();
     private final AtomicInteger badStarts = new AtomicInteger();
 
-    /** Asks the program for splits, and starts executors in place of others. */
+    /** Runs user code that computes splits, and starts replacement executors. */
     private final ExecutorService work = Executors.newCachedThreadPool(new DaemonThreads("evenkeel-cluster"));
 
     private final ScheduledExecutorService watch =
@@ -133,7 +133,7 @@ public final class ProcessRunner extends DriverRunner {
         }
     }
 
-    /** Starts a process; done when it takes tasks. */
+    /** Starts a process; the returned future completes when it accepts tasks. */
     private CompletableFuture<?> startOne() {
         ExecutorId id = new ExecutorId(Integer.toString(nextExecutor.getAndIncrement()));
         String endpoint = "executor-" + id.value();
@@ -156,7 +156,7 @@ public final class ProcessRunner extends DriverRunner {
         });
     }
 
-    /** One that has ended meanwhile must not get tasks. */
+    /** Adds an executor, unless it has exited meanwhile. */
     private void join(RemoteExecutor executor) {
         synchronized (processes) {
             if (processes.containsKey(executor.id())) {

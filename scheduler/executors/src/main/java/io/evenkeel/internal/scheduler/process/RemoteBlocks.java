@@ -98,7 +98,7 @@ final class RemoteBlocks implements CachedBlocks {
                 .orElseGet(() -> new long[2]);
     }
 
-    /** The process is gone, or about to. */
+    /** Called when the process has exited or is about to. */
     @Override
     public synchronized void close() {
         unpublished.clear();

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A task on its way to an executor. Parts that many tasks share are seldom included, and travel as objects. Stateless.
+ * The wire format of a task launch. Parts that many tasks share are rarely included, and use Java serialisation.
+ * Stateless.
  */
 final class RunTaskForm implements MessageForm<ToExecutor.RunTask> {
 

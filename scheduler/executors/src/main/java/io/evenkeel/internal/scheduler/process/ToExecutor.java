@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 sealed interface ToExecutor extends Serializable {
 
     /**
-     * An attempt is to run. Parts that many tasks share are sent with the first of them, and named by a number in the
+     * Starts an attempt. Parts that many tasks share are sent with the first of them, and referenced by a number in the
      * others.
      *
-     * @param program names the stage's program
+     * @param program the number of the stage's program
      * @param programBytes the program; null if it was sent before
      * @param split the serialised split of the partition; null if it reads shuffles only
-     * @param inputs names the map outputs that are read
-     * @param outputs these; null if they were sent before
-     * @param forget numbers that are not named any more
+     * @param inputs the number of the map outputs that are read
+     * @param outputs those outputs; null if they were sent before
+     * @param forget numbers that are no longer referenced
      */
     @SuppressWarnings("ArrayRecordComponent")
     record RunTask(

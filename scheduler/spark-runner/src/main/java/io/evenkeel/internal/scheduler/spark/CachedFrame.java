@@ -7,8 +7,8 @@ import io.evenkeel.internal.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Some rows of a persisted dataset, as Spark keeps them: the encoded rows, the name of their codec, and an int each for its
- * length, the number of rows, the partition and the dataset. Immutable.
+ * Some rows of a persisted dataset, as Spark caches them: the encoded rows, the name of their codec, and an int each
+ * for its length, the number of rows, the partition and the dataset. Immutable.
  *
  * @param chunk the rows, in the frame's own array
  */

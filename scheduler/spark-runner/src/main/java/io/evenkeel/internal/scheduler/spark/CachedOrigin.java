@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The facts that the driver needs about the computation of a cached partition. Spark keeps the block even if the task
+ * The facts that the driver needs about the computation of a cached partition. Spark retains the block even if the task
  * that stored it then fails or is killed, which drops that task's reports. So a block starts with a header of its
  * origins, and every task that reads it reports them again. Immutable by convention.
  *

@@ -11,10 +11,10 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a persisted dataset, which Spark keeps and brings to the task. Immutable.
+ * The rows of a persisted dataset, which Spark caches and delivers to the task. Immutable.
  *
- * @param session whose dataset it is
- * @param partitions how many it has
+ * @param session the session that owns the dataset
+ * @param partitions the number of partitions
  */
 record CachedSource(long session, NodeId dataset, int partitions) implements StoredSource {
 

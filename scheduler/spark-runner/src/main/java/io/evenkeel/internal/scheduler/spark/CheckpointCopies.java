@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects that tasks have read two computations of one partition of a local checkpoint, whose rows or order may differ. The
- * commit permission prevents this within a stage, but Spark also recomputes the blocks of an executor that it wrongly takes for
- * lost. Confined to the thread of {@link ReportedTasks}.
+ * Detects that tasks have read two computations of one partition of a local checkpoint, whose rows or order may differ.
+ * The commit permission prevents this within a stage, but Spark also recomputes the blocks of an executor that it
+ * wrongly considers lost. Confined to the thread of {@link ReportedTasks}.
  */
 final class CheckpointCopies {
 

@@ -35,8 +35,8 @@ import org.apache.spark.SparkEnv;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session's part in a JVM of Spark's. Spark starts the JVM and hands it nothing but tasks, so the first of them makes it, and
- * the others find it here, in static state.
+ * A session's state in a Spark JVM. Spark starts the JVM and sends it only tasks, so the first task creates this state
+ * and later tasks find it in a static map.
  *
  * <p>Thread-safe: concurrent maps.
  */
@@ -109,7 +109,7 @@ final class ExecutorSide implements Closeable {
                 .with(MemorySettings.STORAGE_FRACTION.key(), "0");
     }
 
-    /** The session's part in this JVM; made if there is none. */
+    /** Returns the session's state in this JVM, creating it if necessary. */
     static ExecutorSide open(SessionSide session) {
         session.closedSessions().forEach(ExecutorSide::discard);
         ExecutorSide side = SESSIONS.computeIfAbsent(session.session(), unknown -> new ExecutorSide(session));
@@ -126,7 +126,7 @@ final class ExecutorSide implements Closeable {
         }
     }
 
-    /** The part of a session whose task runs here. */
+    /** Returns the state of a session that has a task running here. */
     static ExecutorSide of(long session) {
         return Objects.requireNonNull(SESSIONS.get(session), "no task of this session runs here");
     }

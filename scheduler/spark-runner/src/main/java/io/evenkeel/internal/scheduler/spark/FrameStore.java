@@ -36,10 +36,10 @@ final class FrameStore implements Closeable {
     private @Nullable ReadableFile read;
 
     /**
-     * Makes an empty store.
+     * Creates an empty store.
      *
-     * @param name of its file, if there will be one
-     * @param mostInMemory how many bytes stay in memory
+     * @param name the name of its spill file, if one is needed
+     * @param mostInMemory the maximum bytes held in memory
      */
     FrameStore(LocalDirectories directories, BlockFiles files, String name, long mostInMemory) {
         this.directories = directories;
@@ -48,7 +48,7 @@ final class FrameStore implements Closeable {
         this.mostInMemory = mostInMemory;
     }
 
-    /** Keeps a frame; its number is how many there were before. All are added before the first is read. */
+    /** Adds a frame; frames are numbered consecutively from 0. All must be added before the first is read. */
     void add(byte[] frame) throws IOException {
         if (written == null && inMemory + frame.length <= mostInMemory) {
             inMemory += frame.length;
@@ -70,7 +70,7 @@ final class FrameStore implements Closeable {
         return frames.size();
     }
 
-    /** A frame by its number. */
+    /** Returns a frame by its number. */
     byte[] get(int number) throws IOException {
         Entry frame = frames.get(number);
         if (frame.bytes() != null) {

@@ -10,9 +10,10 @@ import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the rows of a persisted dataset for Spark to keep. They are no answer: the task hands them to Spark itself. Immutable.
+ * Encodes the rows of a persisted dataset for Spark to cache. They are not a task result: the task passes them to Spark
+ * directly. Immutable.
  *
- * @param session whose dataset it is
+ * @param session the session that owns the dataset
  */
 record KeepRows(long session, NodeId dataset) implements PartitionAction<Object, Object> {
 
@@ -22,7 +23,7 @@ record KeepRows(long session, NodeId dataset) implements PartitionAction<Object,
     }
 
     @Override
-    @SuppressWarnings("NullAway") // no answer
+    @SuppressWarnings("NullAway") // no result
     public @Nullable Object run(Records<Object> rows, TaskContext context) throws Exception {
         FrameStore frames = ExecutorSide.of(session).running(context.attempt()).output();
         int partition = context.partition().value();

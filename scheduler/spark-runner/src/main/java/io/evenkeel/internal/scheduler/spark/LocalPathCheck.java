@@ -26,8 +26,9 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.api.java.function.FlatMapFunction;
 
 /**
- * Checks before a job starts that executors can see the paths without a scheme that it uses. A few short tasks look at one
- * input file of each source and at the output directory; each parent directory is checked once. Thread-safe: a concurrent set.
+ * Checks before a job starts that executors can see the paths without a scheme that it uses. A few short tasks check
+ * one input file of each source and at the output directory; each parent directory is checked once. Thread-safe: a
+ * concurrent set.
  */
 final class LocalPathCheck {
 
@@ -52,7 +53,7 @@ final class LocalPathCheck {
         Map<Path, Path> byParent = new LinkedHashMap<>();
         stages.forEach(stage -> collect(stage.program(), byParent));
         byParent.keySet().removeAll(shared);
-        byParent.values().removeIf(path -> !Files.exists(path)); // gone at the driver too, which its reader reports
+        byParent.values().removeIf(path -> !Files.exists(path)); // also missing at the driver; its reader reports that
         if (byParent.isEmpty()) {
             return;
         }

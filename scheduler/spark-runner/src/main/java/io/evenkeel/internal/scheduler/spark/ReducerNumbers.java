@@ -3,8 +3,8 @@ package io.evenkeel.internal.scheduler.spark;
 import org.apache.spark.Partitioner;
 
 /**
- * Sends a frame to the reducer that its key names. Equal to itself only: two shuffles are never one to Spark, however alike.
- * Immutable.
+ * Sends a frame to the reducer that its key names. Compared by identity, so that Spark never treats two shuffles as
+ * having the same partitioning. Immutable.
  */
 final class ReducerNumbers extends Partitioner {
 

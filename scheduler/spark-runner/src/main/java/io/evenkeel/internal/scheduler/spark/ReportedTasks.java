@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The reports of a session's tasks, and the state derived from them: sums, hot keys, and how later stages read.
- * Thread-safe: one thread of its own does it all.
+ * Thread-safe: a dedicated thread does all the work.
  */
 final class ReportedTasks implements AutoCloseable {
 
@@ -66,7 +66,7 @@ final class ReportedTasks implements AutoCloseable {
     private final ClassLoader loader;
     private final DecidedReads readings;
 
-    /** Belongs to the thread, as all below. */
+    /** Confined to that thread, as are all fields below. */
     private final Accumulations accumulations;
 
     private final ShuffleCounts counts;
@@ -334,7 +334,7 @@ final class ReportedTasks implements AutoCloseable {
         versions.forget(stage);
     }
 
-    /** Returns when everything that has come is counted. */
+    /** Waits until all reports received so far are processed. */
     void await() {
         ask(() -> null);
     }

@@ -10,8 +10,8 @@ import org.apache.spark.TaskContext;
 /**
  * The Spark resources of a running task. Immutable; its parts belong to the task's thread.
  *
- * @param context Spark's task, which may run several of ours: one that needs a persisted partition also computes it if
- *     it is lost
+ * @param context Spark's task, which may run several engine tasks: one that needs a persisted partition also computes
+ *     it if it is lost
  * @param kept the persisted datasets that it reads
  * @param output receives the rows of the dataset that it computes for Spark to cache, if any
  * @param partition what it computes
@@ -25,7 +25,7 @@ record RunningTask(
         CodecRegistry codecs,
         MemoryLender lender) {
 
-    /** The rows of a persisted dataset. */
+    /** Returns the rows of a cached partition. */
     Records<Object> kept(BlockId.DatasetBlock block) {
         for (StagePartition.Cached cached : partition.cached()) {
             if (cached.block().equals(block)) {

@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 import scala.reflect.ClassTag$;
 
 /**
- * One job on Spark: has it write the shuffles, those together whose inputs are there, and then answer. So how a stage reads is
- * decided by what was really written. Runs on a thread of its own; {@link #cancel} may be called from any.
+ * One job on Spark. It has Spark write the shuffles, concurrently for those whose inputs are complete, and then compute
+ * the results. Each stage's reads are thus planned from actual shuffle statistics. Runs on its own thread;
+ * {@link #cancel} may be called from any thread.
  */
 final class SparkJob implements Runnable {
 
-    /** A dataset that Spark is to keep, and what makes its rows. */
+    /** A dataset for Spark to cache, and the job that computes its rows. */
     record Kept(CacheNode node, PlannedJob rows) {}
 
     static final String LOST_INDETERMINATE_ROWS =

@@ -100,7 +100,7 @@ public final class SparkRunner implements PlanRunner {
     private final int requestedSlots;
     private final boolean usesAuxiliaryStages;
 
-    /** Held by Spark weakly. */
+    /** Spark holds only a weak reference to it. */
     private final TaskReports reports;
 
     private final Map<BroadcastId, Broadcast<byte[]>> broadcasts = new ConcurrentHashMap<>();
@@ -162,7 +162,7 @@ public final class SparkRunner implements PlanRunner {
         events.publish(new EngineEvent.ExecutorAdded(new ExecutorId("spark"), slots(), 0));
     }
 
-    /** Runs jobs in the application that {@code spark-submit} started, or in one of its own. */
+    /** Returns a runner that runs jobs in the application that {@code spark-submit} started, or in one of its own. */
     static SparkRunner open(
             JobMaster master, Configuration configuration, EventBus events, ClassLoader applicationLoader) {
         boolean isFirst = SparkEnv.get() == null;
@@ -191,7 +191,7 @@ public final class SparkRunner implements PlanRunner {
                 ExecutorSide.closedSessions());
     }
 
-    /** A persisted dataset as stages read it where Spark keeps it. */
+    /** Returns the source from which stages read a persisted dataset, if Spark caches it. */
     private Optional<RowSource<?>> source(CacheNode node) {
         return isKept(node.id()) && isPlanned(node.id())
                 ? Optional.of(new CachedSource(session, node.id(), node.partitions()))
@@ -234,7 +234,7 @@ public final class SparkRunner implements PlanRunner {
         }
     }
 
-    /** Plans the persisted datasets that a plan reads and that Spark does not keep yet, inner ones first. */
+    /** Plans the persisted datasets that a plan reads and that Spark does not cache yet, inner ones first. */
     private void planCaches(JobId job, PlanNode plan) {
         ExternalCache known = this::source;
         for (PlanNode node : PlanOrder.of(plan, known::inputs)) {
@@ -291,7 +291,10 @@ public final class SparkRunner implements PlanRunner {
                 .toList();
     }
 
-    /** Whether a stage was planned to read a dataset that has been unpersisted since, and never wrote its shuffle. */
+    /**
+     * Returns whether a stage was planned to read a dataset that has been unpersisted since, and never wrote its
+     * shuffle.
+     */
     private boolean readsUnpersisted(PlannedStage stage) {
         return stage.spec() instanceof ShuffleMapStage map
                 && !spark.shuffles().containsKey(map.output())
@@ -371,8 +374,8 @@ public final class SparkRunner implements PlanRunner {
     }
 
     /**
-     * Jobs that run were planned to read datasets that they find by name: Spark recomputes those that it no longer
-     * caches.
+     * Drops unpersisted datasets once no job is running. Running jobs look up their planned datasets by id, and Spark
+     * recomputes those that it no longer caches.
      */
     private void forgetUnpersisted() {
         synchronized (planner) {

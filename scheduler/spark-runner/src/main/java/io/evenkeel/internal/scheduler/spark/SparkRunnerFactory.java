@@ -7,7 +7,7 @@ import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunnerFactory;
 
 /**
- * Runs jobs on Spark's clusters. Loaded also where there is no Spark, so it names none of its classes. Stateless.
+ * Runs jobs on Spark clusters. It is also loaded when Spark is absent, so it references no Spark classes. Stateless.
  */
 public final class SparkRunnerFactory implements PlanRunnerFactory {
 

@@ -115,8 +115,8 @@ record StageRdds(
     }
 
     /**
-     * Returns what takes the version of a stage's inputs. It discards stale ones first: the tasks then fail to fetch them, and
-     * Spark recomputes them completely.
+     * Returns a supplier of the version of a stage's inputs. It discards stale ones first: the tasks then fail to fetch
+     * them, and Spark recomputes them completely.
      */
     private static LongSupplier inputVersion(
             ReportedTasks reported, JobId job, StageSpec stage, Map<ShuffleId, ShuffleInput> fetched) {

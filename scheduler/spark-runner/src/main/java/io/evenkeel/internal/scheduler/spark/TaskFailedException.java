@@ -3,7 +3,7 @@ package io.evenkeel.internal.scheduler.spark;
 import io.evenkeel.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Why a task gave no result, on its way through Spark: in words, as the driver may lack the classes of what was thrown. */
+/** A task failure that travels through Spark as text, because the driver may lack the exception's classes. */
 final class TaskFailedException extends RuntimeException {
 
     private final ErrorCode code;
@@ -20,7 +20,7 @@ final class TaskFailedException extends RuntimeException {
         return code;
     }
 
-    /** The row that it failed at, as text; null if there is none. */
+    /** Returns the row at which the task failed, as a string; null if there is none. */
     @Nullable
     String recordAtHand() {
         return recordAtHand;

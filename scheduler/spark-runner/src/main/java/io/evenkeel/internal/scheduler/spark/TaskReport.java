@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * A successful task's report to the driver, besides its output. Immutable by convention.
  *
  * @param inputVersion the {@link InputVersion} that it has read
- * @param status of what it wrote for a shuffle; null if it answered
- * @param statistics what it counted of that; null if it answered
- * @param added what it added to accumulators
+ * @param status its map status; null for a result task
+ * @param statistics its map output statistics; null for a result task
+ * @param added its accumulator updates
  * @param cachedInputs the origins of the cached partitions that it has read
  */
 record TaskReport(

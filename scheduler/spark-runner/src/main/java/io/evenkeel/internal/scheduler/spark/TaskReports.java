@@ -7,14 +7,14 @@ import org.apache.spark.util.AccumulatorV2;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the reports of tasks to the driver: Spark brings what a task adds here when it has succeeded, and not otherwise.
- * Reports are serialised, as only the application's loader knows their classes. Thread-safe: one lock.
+ * Carries the reports of tasks to the driver: Spark merges a task's updates into this accumulator only if the task
+ * succeeds. Reports are serialised, as only the application's loader knows their classes. Thread-safe: one lock.
  */
 final class TaskReports extends AccumulatorV2<byte[], List<byte[]>> {
 
     private final ArrayList<byte[]> reports = new ArrayList<>();
 
-    /** Takes the reports as they come; at the driver only. */
+    /** Receives the reports as they arrive; set only at the driver. */
     private final transient @Nullable Consumer<byte[]> driver;
 
     TaskReports(@Nullable Consumer<byte[]> driver) {

@@ -1,7 +1,9 @@
 /**
- * Runs plans on an Apache Spark cluster: each of its tasks runs one task of a stage, and Spark moves what these exchange.
+ * Runs plans on an Apache Spark cluster: each of its tasks runs one task of a stage, and Spark moves what these
+ * exchange.
  *
- * <p>Compiled for the oldest Spark there is to be; what it calls has been the same in all since, for both Scalas.
+ * <p>Compiled against the oldest supported Spark; the APIs that it calls are unchanged in all later versions, for both
+ * Scala versions.
  */
 @NullMarked
 package io.evenkeel.internal.scheduler.spark;
