@@ -60,7 +60,7 @@ public final class AvroOutput<R> {
         save(rows, RowClass.of(type));
     }
 
-    /** Works like {@link #saveRecords(Class)} for the columns that {@link Dataset#toRows()} gives the rows. */
+    /** Works like {@link #saveRecords(Class)} with the columns of {@link Dataset#toRows()}. */
     public void saveRecords() {
         Dataset<Row> converted = rows.toRows();
         save(converted, RowClass.of(converted.schema()));

@@ -22,7 +22,7 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
     private @Nullable OpenPiece open;
     private @Nullable Object next;
 
-    /** Tells {@code progress} of each record, with the bytes that were read for it. */
+    /** Reports each record to {@code progress}, with the bytes that were read for it. */
     AvroRecords(AvroRows rows, List<FilePiece> pieces, LongConsumer progress) {
         this.rows = rows;
         this.pieces = pieces.iterator();

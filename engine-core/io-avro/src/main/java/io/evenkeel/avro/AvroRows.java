@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows are read, and as what. Immutable.
+ * The rows to read and their representation. Immutable.
  *
  * @param rowClass the class of records, or the columns of lists and maps
  * @param where a predicate with typed constants
  * @param readerSchema in JSON
- * @param types what the files have in common, by position
+ * @param types the common types of the files, by position
  */
 record AvroRows(
         RowClass rowClass,

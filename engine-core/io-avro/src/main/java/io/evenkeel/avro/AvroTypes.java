@@ -124,7 +124,7 @@ final class AvroTypes {
         return classes.stream().allMatch(BigDecimal.class::equals) ? ColumnType.DECIMAL : ColumnType.ANY;
     }
 
-    /** How the library's values of a scalar type become Java values. */
+    /** The conversion of the library's values of a scalar type to Java values. */
     record Scalar(Class<?> javaClass, UnaryOperator<Object> value) {}
 
     /** Returns empty for a nested type. A logical type that is unknown is ignored, as the specification asks. */

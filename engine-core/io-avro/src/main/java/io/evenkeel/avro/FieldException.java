@@ -9,7 +9,7 @@ final class FieldException extends RuntimeException {
     private final String place;
     private final String reason;
 
-    /** Takes the dotted path of the field, which is empty for the value at hand. */
+    /** Takes the dotted path of the field, which is empty for the current value. */
     FieldException(String place, String reason) {
         super((place.isEmpty() ? "" : "column '" + place + "': ") + reason, null, false, false);
         this.place = place;

@@ -85,7 +85,7 @@ final class Headers {
                 .toList();
     }
 
-    /** Returns what the files have in common at each position of the rows, and rejects a property that none has. */
+    /** Returns the common type of the files at each position of the rows, and rejects a property that none has. */
     List<CommonType> commonTypes(RowClass rows, AvroRows.Form form) {
         try {
             return CommonTypes.of(rows, form == AvroRows.Form.RECORDS, schemas, partitionColumns);
@@ -99,7 +99,7 @@ final class Headers {
         return schema(columns, AvroTypes::columnType);
     }
 
-    /** The same with {@code Object} for nested types, which are then read as lists and maps. */
+    /** Returns the schema with {@code Object} for nested types, which are then read as lists and maps. */
     io.evenkeel.record.Schema scalarSchema(List<String> columns) {
         return schema(columns, AvroTypes::scalarType);
     }

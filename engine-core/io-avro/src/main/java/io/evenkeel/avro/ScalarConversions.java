@@ -20,7 +20,7 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The conversions from the natural Java values of scalars to a wanted type. None loses information. Stateless. */
+/** The conversions from the natural Java values of scalars to a target type. None loses information. Stateless. */
 final class ScalarConversions {
 
     private static final int INT_DIGITS = 9;

@@ -17,8 +17,8 @@ import org.apache.avro.io.Decoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the decoders of scalars. A value is read as the file has it, promoted to the reader schema's type, given its
- * logical type, and converted to the wanted one. Stateless.
+ * Creates the decoders of scalars. A value is read in the file's type, promoted to the reader schema's type, given its
+ * logical type, and converted to the target type. Stateless.
  */
 final class ScalarDecoders {
 

@@ -297,7 +297,7 @@ final class DeltaWrite<R> {
         }
     }
 
-    /** Writes a checkpoint when one is due. The commit stands without it. */
+    /** Writes a checkpoint when one is due. The commit is valid without it. */
     private void runHooks(TransactionCommitResult result) {
         for (PostCommitHook hook : result.getPostCommitHooks()) {
             try {

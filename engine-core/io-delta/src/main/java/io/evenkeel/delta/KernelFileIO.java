@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Gives Delta Kernel access to files through the engine's stores. Confined to one thread. */
+/** Provides file access to Delta Kernel through the engine's stores. Confined to one thread. */
 final class KernelFileIO implements FileIO {
 
     /**
      * The checkpoint that is being written. Kernel also closes it after a failure, so it is published only when Kernel
-     * goes on to name it in {@code _last_checkpoint}.
+     * later names it in {@code _last_checkpoint}.
      */
     private final Map<String, ByteArrayOutputStream> staged = new HashMap<>();
 

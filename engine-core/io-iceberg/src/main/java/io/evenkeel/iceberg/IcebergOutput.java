@@ -89,7 +89,7 @@ public final class IcebergOutput<R> {
         return save(rows, RowClass.of(type));
     }
 
-    /** Works like {@link #saveRecords(Class)} for the columns that {@link Dataset#toRows()} gives the rows. */
+    /** Works like {@link #saveRecords(Class)} with the columns of {@link Dataset#toRows()}. */
     public boolean saveRecords() {
         Dataset<Row> converted = rows.toRows();
         return save(converted, RowClass.of(converted.schema()));

@@ -18,8 +18,8 @@ import org.apache.iceberg.io.LocationProvider;
 import org.apache.iceberg.util.SnapshotUtil;
 
 /**
- * Records a run in a table, and keeps it from being committed twice. It stands between the library and the catalog, so
- * that each retry of a commit is checked against the very metadata that it replaces. Confined to one thread.
+ * Records a run in a table, and keeps it from being committed twice. It sits between the library and the catalog, so
+ * that each retry of a commit is checked against the exact metadata that it replaces. Confined to one thread.
  */
 final class RunGuard implements TableOperations {
 

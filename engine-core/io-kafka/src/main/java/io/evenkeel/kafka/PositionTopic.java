@@ -36,9 +36,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
     private static final byte[] KEY = "position".getBytes(StandardCharsets.US_ASCII);
 
-    /**
-     * How long a transaction on this topic may stay open before it is ended: its commit follows its write immediately.
-     */
+    /** The transaction timeout on this topic: a commit follows its write immediately. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** A transaction that is still open after this many were ended belongs to no program. */

@@ -31,7 +31,7 @@ final class RangeRecords<R> implements Records<R> {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** How long a partition that has more records may return none. */
+    /** The maximum time for which a partition that has more records may return none. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final int EXCERPT = 200;
@@ -190,7 +190,7 @@ final class RangeRecords<R> implements Records<R> {
         }
     }
 
-    /** Retention has deleted what was to come next. */
+    /** Retention has deleted the next records. */
     private void readOnBehindLost(OffsetRange current, long before) {
         long earliest = consumer.beginningOffsets(List.of(partition)).getOrDefault(partition, before);
         if (earliest <= before) {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds which offsets of the wanted topics a run reads, as they are now. Confined to the driver's thread. */
+/** Determines the current offset ranges that a run reads from the selected topics. Confined to the driver's thread. */
 final class TopicOffsets {
 
     private final Admin admin;

@@ -7,7 +7,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * A partition of a topic. Immutable; ordered by name and number.
  *
- * @param id that the cluster gave the topic: one that was deleted and recreated has another
+ * @param id assigned by the cluster; a topic that is deleted and recreated gets a new one
  */
 record TopicPart(String topic, String id, int partition) implements Serializable, Comparable<TopicPart> {
 

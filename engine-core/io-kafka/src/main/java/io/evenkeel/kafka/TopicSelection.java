@@ -30,7 +30,7 @@ sealed interface TopicSelection {
         }
     }
 
-    /** Those whose names match. */
+    /** The topics whose names match a pattern. */
     record Matching(Pattern pattern) implements TopicSelection {
 
         static Matching of(String pattern) {

@@ -47,7 +47,7 @@ final class TransactionEnd {
     /** A partition in which a finished transaction is still open. */
     private record LeftOpen(TopicPartition partition, ProducerState producer) {}
 
-    /** Like {@link #settle}, after a commit, which stands even if markers are missing. */
+    /** Like {@link #settle}, after a commit, which is valid even if markers are missing. */
     static void await(Admin admin, String id, Set<String> topics) {
         try {
             settle(admin, id, topics);

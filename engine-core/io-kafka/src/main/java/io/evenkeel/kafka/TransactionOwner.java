@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Names transactions of unnamed runs after the process that writes them, so that those of processes that died can be
  * identified and ended: readers would wait for their timeouts. Immutable.
  *
- * @param machine stands for all processes that see each other: those of one system since it was started, and of one
+ * @param machine identifies all processes that see each other: those of one system since it was started, and of one
  *     container
  */
 record TransactionOwner(String machine) {

@@ -3,7 +3,7 @@ package io.evenkeel.internal.codec;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 
-/** How arrays are hashed and compared as keys: arrays of one class by their elements. */
+/** Hashes and compares arrays as keys: arrays of the same class by their elements. */
 final class ArrayKeys {
 
     private ArrayKeys() {}

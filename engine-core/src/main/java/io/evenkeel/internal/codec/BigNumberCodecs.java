@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The codecs of numbers without bounds. Both classes can be extended, and the codecs take only the classes themselves. */
+/** The codecs of arbitrary-precision numbers. Both classes can be extended, but the codecs reject subclasses. */
 final class BigNumberCodecs {
 
     private BigNumberCodecs() {}
@@ -32,7 +32,7 @@ final class BigNumberCodecs {
         return new BigInteger(in.array(), in.skip(length), length);
     }
 
-    /** A varint length and two's complement bytes, as few as do. */
+    /** A varint length and the minimal two's complement bytes. */
     private static final class BigIntegerCodec extends LeafCodec<BigInteger> {
 
         BigIntegerCodec() {
@@ -55,7 +55,7 @@ final class BigNumberCodecs {
         }
     }
 
-    /** The scale, then the unscaled number: 1.0 and 1.00 are two values, as {@link BigDecimal#equals} has it. */
+    /** The scale, then the unscaled number: 1.0 and 1.00 differ, as they do for {@link BigDecimal#equals}. */
     private static final class BigDecimalCodec extends LeafCodec<BigDecimal> {
 
         BigDecimalCodec() {

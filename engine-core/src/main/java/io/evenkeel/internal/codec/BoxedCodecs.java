@@ -2,7 +2,7 @@ package io.evenkeel.internal.codec;
 
 import java.util.List;
 
-/** The codecs of boxed primitives, encoded as {@link Primitives} says. */
+/** The codecs of boxed primitives, encoded as in {@link Primitives}. */
 final class BoxedCodecs {
 
     private BoxedCodecs() {}

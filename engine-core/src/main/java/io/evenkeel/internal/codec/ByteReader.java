@@ -6,10 +6,10 @@ import java.nio.ByteOrder;
 import java.util.Objects;
 
 /**
- * Reads what {@link ByteWriter} wrote, out of a part of a byte array. Reading beyond its end is refused, so damaged
- * lengths can't read a neighbour's bytes.
+ * Reads the output of {@link ByteWriter} from a range of a byte array. A read past the end is rejected, so a corrupt
+ * length can't expose adjacent bytes.
  *
- * <p>Confined to one thread; meant to be reused by {@link #reset}.
+ * <p>Confined to one thread; meant to be reused with {@link #reset}.
  */
 public final class ByteReader {
 
@@ -28,7 +28,7 @@ public final class ByteReader {
         reset(bytes, 0, bytes.length);
     }
 
-    /** Reads from now on {@code length} bytes of the array, from {@code offset}. */
+    /** Points the reader at {@code length} bytes of the array, starting at {@code offset}. */
     public void reset(byte[] source, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, source.length);
         bytes = source;
@@ -36,7 +36,7 @@ public final class ByteReader {
         limit = offset + length;
     }
 
-    /** The array read from; {@link #position} is an index into it. */
+    /** Returns the array read from; {@link #position} is an index into it. */
     public byte[] array() {
         return bytes;
     }
@@ -98,7 +98,7 @@ public final class ByteReader {
         position += length;
     }
 
-    /** Moves forward over bytes that the caller reads in {@link #array}, or doesn't need. */
+    /** Skips bytes and returns their offset, so that the caller can read them in {@link #array}. */
     public int skip(int length) {
         require(length);
         int start = position;

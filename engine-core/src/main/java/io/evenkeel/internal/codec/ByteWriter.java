@@ -27,7 +27,7 @@ public final class ByteWriter {
         this.bytes = bytes;
     }
 
-    /** The array written to; valid up to {@link #position} and until the next write. */
+    /** Returns the array written to; valid up to {@link #position} and until the next write. */
     public byte[] array() {
         return bytes;
     }
@@ -36,7 +36,7 @@ public final class ByteWriter {
         return position;
     }
 
-    /** Goes back to an earlier position: what was written behind it is dropped. */
+    /** Moves back to an earlier position and discards the bytes after it. */
     public void truncate(int newPosition) {
         if (newPosition < 0 || newPosition > position) {
             throw new IllegalArgumentException("position " + newPosition + " is not within 0 to " + position);
@@ -97,7 +97,7 @@ public final class ByteWriter {
         position += length;
     }
 
-    /** Makes room for {@code length} bytes and moves behind them; the caller fills them in {@link #array}. */
+    /** Reserves {@code length} bytes and returns their offset; the caller fills them in {@link #array}. */
     public int skip(int length) {
         ensure(length);
         int start = position;

@@ -104,8 +104,8 @@ public final class ClassFiles {
     }
 
     /**
-     * A loader that finds classes and resources in different orders can return another version of the class file. The code
-     * source of a class that was compiled in memory, as by {@code java Report.java}, says nothing about that.
+     * A loader that finds classes and resources in different orders can return another version of the class file. The
+     * code source of a class that was compiled in memory, as by {@code java Report.java}, does not reveal this.
      */
     private static boolean isOtherVersion(Class<?> type, @Nullable URL file) {
         CodeSource source = type.getProtectionDomain().getCodeSource();

@@ -34,17 +34,17 @@ final class ClassTraits {
         return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
     }
 
-    /** The class and its superclasses, without {@code Object}. */
+    /** Returns the class and its superclasses, without {@code Object}. */
     static Stream<Class<?>> hierarchy(Class<?> type) {
         return Stream.<Class<?>>iterate(type, owner -> owner != null && owner != Object.class, Class::getSuperclass);
     }
 
-    /** The instance fields that a class declares itself. */
+    /** Returns the instance fields that a class declares itself. */
     static Stream<Field> fields(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    /** Whether the class is serializable and takes part in its own Java serialization. */
+    /** Returns whether the class is serializable and takes part in its own Java serialization. */
     static boolean customizesSerialization(Class<?> type) {
         return Serializable.class.isAssignableFrom(type)
                 && (Externalizable.class.isAssignableFrom(type)
@@ -57,7 +57,7 @@ final class ClassTraits {
                                 .anyMatch(field -> field.getName().equals("serialPersistentFields")));
     }
 
-    /** Whether the class or a superclass declares this method. */
+    /** Returns whether the class or a superclass declares this method. */
     static boolean has(Class<?> type, String name, Class<?>... parameters) {
         return hierarchy(type).anyMatch(owner -> {
             try {
@@ -69,7 +69,10 @@ final class ClassTraits {
         });
     }
 
-    /** The fields that Java serialization skips although they are not transient: those of non-serializable superclasses. */
+    /**
+     * Returns the fields that Java serialization skips although they are not transient: those of non-serializable
+     * superclasses.
+     */
     static List<Field> skippedByJava(Class<?> type) {
         if (Externalizable.class.isAssignableFrom(type) || has(type, "writeReplace")) {
             return List.of();

@@ -5,51 +5,58 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes values of one kind as bytes and reads them back.
  *
- * <p>Encodings delimit themselves: {@link #read} and {@link #skip} consume exactly what {@link #write} produced, so
- * values stand one after another without lengths between them. Contract, held by {@code CodecContract} for every codec:
- * the round trip gives an equal value; a canonical codec writes equal values as equal bytes and unequal ones as unequal
- * bytes; an ordered codec compares encodings as the values compare.
+ * <p>Encodings are self-delimiting: {@link #read} and {@link #skip} consume exactly what {@link #write} produced, so
+ * values are concatenated without length prefixes. Contract, checked by {@code CodecContract} for every codec: a round
+ * trip returns an equal value; a canonical codec writes equal values as equal bytes and unequal ones as unequal bytes;
+ * an ordered codec compares encodings as the values compare.
  *
- * <p>Codecs are immutable and thread-safe unless their class says "confined".
+ * <p>Codecs are immutable and thread-safe unless documented as confined.
  */
 public interface Codec<T> {
 
     /**
-     * The number that stands for this codec in encodings, from 1 to 62, or 0 if its descriptor does. Files hold it: it is
-     * never changed, nor given to another codec.
+     * Returns the id of this codec in encodings, from 1 to 62, or 0 if its descriptor is written instead. The id is
+     * stored in files, so it must never change or be reused for another codec.
      */
     default int number() {
         return 0;
     }
 
-    /** What {@link CodecRegistry#fromDescriptor} rebuilds this codec from; equal for codecs that read each other. */
+    /**
+     * Returns the string from which {@link CodecRegistry#fromDescriptor} rebuilds this codec. Codecs that can read each
+     * other's output have equal descriptors.
+     */
     String descriptor();
 
-    /** Whether {@link #write} can take this value; null is a value like any other. */
+    /** Returns whether {@link #write} accepts this value; null is treated like any other value. */
     boolean accepts(@Nullable Object value);
 
     void write(T value, ByteWriter out);
 
     T read(ByteReader in);
 
-    /** Moves behind one value without building it. */
+    /** Skips one value without decoding it. */
     default void skip(ByteReader in) {
         read(in);
     }
 
-    /** Whether equal values (by {@link StructuralEquality}) have equal bytes, and unequal ones unequal bytes. */
+    /**
+     * Returns whether equal values (by {@link StructuralEquality}) have equal bytes, and unequal ones unequal bytes.
+     */
     boolean canonical();
 
     /**
-     * Whether the codec is canonical and all encodings have one length, of eight bytes at most: values are equal if {@link
-     * StructuralHash#hashBytes} of their encodings is.
+     * Returns whether the codec is canonical and has a fixed width of at most eight bytes. Values are then equal if
+     * their encodings have the same {@link
+     * StructuralHash#hashBytes}.
      */
     default boolean isOneWord() {
         return false;
     }
 
     /**
-     * The {@link StructuralHash} of a value that was written at the given offset: some codecs have it faster from bytes.
+     * Returns the {@link StructuralHash} of a value that was written at the given offset. Some codecs compute it faster
+     * from the bytes.
      *
      * @throws io.evenkeel.error.EngineException if values of its class can't be keys
      */
@@ -57,12 +64,15 @@ public interface Codec<T> {
         return StructuralHash.hash(value);
     }
 
-    /** The same of the value that a reader stands before, for who does not have it. */
+    /** Returns the hash of the reader's next value, for callers that have only the encoding. */
     default long hash(ByteReader in) {
         return StructuralHash.hash(read(in));
     }
 
-    /** Whether {@link #compareEncoded} may be called: the values have a natural order and it can be told from bytes. */
+    /**
+     * Returns whether {@link #compareEncoded} may be called: the values have a natural order that can be derived from
+     * their bytes.
+     */
     default boolean ordered() {
         return false;
     }
@@ -77,8 +87,8 @@ public interface Codec<T> {
     }
 
     /**
-     * The first bits of the natural order: of two values with different prefixes the one with the smaller prefix,
-     * unsigned, is the smaller value. Zero where nothing is known; read from an encoding at the given offset.
+     * Returns the sort prefix of the encoding at the given offset: if two prefixes differ, the smaller one (unsigned)
+     * belongs to the smaller value. Zero if no prefix is available.
      */
     default long orderPrefix(byte[] encoded, int offset) {
         return 0;

@@ -5,18 +5,18 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** Codecs by the numbers that stand for them in encodings. Immutable. */
+/** Codecs by their ids in encodings. Immutable. */
 final class CodecNumbers {
 
     private static final Codec<Object> FREE = new NoneCodec();
 
-    /** By number, with {@link #FREE} where there is none. */
+    /** Indexed by number, with {@link #FREE} for unused numbers. */
     private final List<Codec<Object>> codecs = new ArrayList<>(Collections.nCopies(TaggedCodec.ITSELF, FREE));
 
     /**
-     * Takes codecs that each have a number of their own.
+     * Indexes codecs by their unique numbers.
      *
-     * @throws IllegalArgumentException with the codecs' names if two have one number, or one has none
+     * @throws IllegalArgumentException with the codecs' names if two share a number, or one has none
      */
     CodecNumbers(Collection<? extends Codec<Object>> numbered) {
         for (Codec<Object> codec : numbered) {
@@ -33,7 +33,7 @@ final class CodecNumbers {
     }
 
     /**
-     * The codec with a number.
+     * Returns the codec with a number.
      *
      * @throws MalformedEncodingException if there is none
      */

@@ -19,17 +19,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the codec of a value, and rebuilds codecs from their descriptors.
  *
- * <p>A writer takes the codec of its first value; when a later value is not accepted (another class, or null) it goes
- * over to {@link #tagged}, once.
+ * <p>A writer uses the codec of its first value. If that rejects a later value (another class, or null), the writer
+ * switches once to {@link #tagged}.
  *
- * <p>Thread-safe: what it has built is kept in concurrent maps. It holds on to the application's classes as long as it is
- * held itself, so there is one registry for each application.
+ * <p>Thread-safe: codecs are cached in concurrent maps. A registry retains the application's classes as long as it is
+ * reachable, so each application has its own.
  */
 public final class CodecRegistry {
 
     static final String ARRAY = "array:";
 
-    /** How deep codecs chosen by a value go: deeper parts are tagged, or a chain of records would become a descriptor. */
+    /**
+     * The maximum nesting depth of codecs inferred from a value. Deeper parts are tagged; otherwise a chain of records
+     * would end up in the descriptor.
+     */
     private static final int CHOSEN_DEPTH = 3;
 
     private static final Map<Class<?>, Codec<Object>> IMMUTABLES = leafCodecs()
@@ -47,20 +50,23 @@ public final class CodecRegistry {
     private final Codec<Object> fallback;
     private final CodecNumbers numbers;
     private final Map<Class<?>, Codec<Object>> leaves = new HashMap<>();
-    /** Two threads may make the codec of one class; the two are equal, and either will do. */
+    /** Two threads may create the codec of the same class; the results are equal, so either can be used. */
     private final ConcurrentHashMap<Class<?>, Codec<Object>> byClass = new ConcurrentHashMap<>();
 
     private final ConcurrentHashMap<Class<?>, Codec<Object>> beans = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Codec<Object>> byDescriptor = new ConcurrentHashMap<>();
 
-    /** The narrowed codecs of records, by their general codec and those of their open components. A collection asks for each value. */
+    /**
+     * The narrowed codecs of records, by their general codec and those of their open components. A collection looks one
+     * up for each value.
+     */
     private final ConcurrentHashMap<List<Codec<Object>>, Codec<Object>> byParts = new ConcurrentHashMap<>();
 
     /**
-     * A registry for one application.
+     * Creates a registry for one application.
      *
      * @param applicationLoader finds the classes of values that are read
-     * @param settings what takes values that no built-in codec covers
+     * @param settings select the serializer for values that no built-in codec covers
      */
     public CodecRegistry(ClassLoader applicationLoader, CodecSettings settings) {
         this(applicationLoader, settings, false);
@@ -117,7 +123,7 @@ public final class CodecRegistry {
                 .flatMap(List::stream);
     }
 
-    @SuppressWarnings("unchecked") // callers ask accepts() first
+    @SuppressWarnings("unchecked") // callers check accepts() first
     private static Codec<Object> untyped(Codec<?> codec) {
         return (Codec<Object>) codec;
     }
@@ -127,7 +133,7 @@ public final class CodecRegistry {
         return Optional.ofNullable(IMMUTABLES.get(type));
     }
 
-    /** The codec for this value and others like it, by its run-time class; the tagged codec for null. */
+    /** Returns the codec for this value and others like it, by its run-time class; the tagged codec for null. */
     public Codec<Object> forValue(@Nullable Object value) {
         return chosenFor(value, CHOSEN_DEPTH, false);
     }
@@ -160,7 +166,7 @@ public final class CodecRegistry {
         for (RecordCodec.Part part : codec.parts()) {
             if (RecordCodec.isOpen(part)) {
                 Object component = part.component().valueOf(value);
-                // A null says nothing about the other rows, and decimals are hardly ever subclassed.
+                // A null reveals no type for the other rows, and decimals are rarely subclassed.
                 boolean isNullDecimal =
                         component == null && !isForFiles && part.component().type() == BigDecimal.class;
                 key.add(
@@ -188,10 +194,11 @@ public final class CodecRegistry {
     }
 
     /**
-     * The narrowest codec that takes a value and all that another one does: null alone does not make it the tagged one.
-     * It may write a bean field by field, which is valid within a session only and must not be stored.
+     * Returns the narrowest codec that accepts a value and everything that {@code present} accepts. A null alone does
+     * not widen it to the tagged codec. It may write a bean field by field, which is valid within a session only and
+     * must not be stored.
      *
-     * @param present null where there was no value before
+     * @param present null for the first value
      */
     public Codec<Object> widened(@Nullable Codec<Object> present, @Nullable Object value) {
         if (present != null && present.accepts(value)) {
@@ -201,7 +208,10 @@ public final class CodecRegistry {
         return present == null ? own : covering(present, own).orElse(tagged);
     }
 
-    /** The codec for the values of two that differ in nothing but whether they take null, or take nothing else. Tuples are covered element by element. */
+    /**
+     * Returns a codec that covers two codecs if they differ only in nullability, or one accepts only null. Tuples are
+     * covered element by element.
+     */
     public Optional<Codec<Object>> covering(Codec<Object> one, Codec<Object> other) {
         if (one.descriptor().equals(other.descriptor())) {
             return Optional.of(one);
@@ -240,21 +250,21 @@ public final class CodecRegistry {
         return fromDescriptor(NullableCodec.PREFIX + codec.descriptor());
     }
 
-    /** The codec that takes any value, also null. Never canonical. */
+    /** Returns the codec that accepts any value, including null. Never canonical. */
     public Codec<Object> tagged() {
         return tagged;
     }
 
-    /** The codec of what is not there, with the descriptor {@code none}: writes nothing, reads null. */
+    /** Returns the codec for absent values, with the descriptor {@code none}: it writes no bytes and reads null. */
     public Codec<Object> none() {
         return none;
     }
 
     /**
-     * The codec with this descriptor.
+     * Returns the codec with this descriptor.
      *
      * @throws MalformedEncodingException if it is not the descriptor of a codec
-     * @throws EngineException if a class it names is not found, or is not the one that values were written of
+     * @throws EngineException if a class it names is not found, or differs from the class that was written
      */
     public Codec<Object> fromDescriptor(String descriptor) {
         Codec<Object> known = byDescriptor.get(descriptor);
@@ -335,7 +345,7 @@ public final class CodecRegistry {
         return value instanceof Row row ? rows.of(row.schema()) : forClass(value.getClass());
     }
 
-    /** The codec of a class, with nothing chosen by a value. */
+    /** Returns the codec of a class, without inferring any part from a value. */
     Codec<Object> forClass(Class<?> type) {
         Codec<Object> known = byClass.get(type);
         return known != null ? known : build(type);
@@ -364,7 +374,7 @@ public final class CodecRegistry {
         return collection == null ? fallback : fromDescriptor(collection);
     }
 
-    /** The enum that a class belongs to: constants with a body have classes of their own. */
+    /** Returns the enum that a class belongs to: constants with a body have classes of their own. */
     @SuppressWarnings("unchecked") // checked by isEnum
     private static @Nullable Class<? extends Enum<?>> enumOf(Class<?> type) {
         if (type.isEnum()) {
@@ -382,7 +392,9 @@ public final class CodecRegistry {
                 : new ObjectArrayCodec(type, elementType, element);
     }
 
-    /** The codec of a component or element, also null, by its declared class: tagged unless that class is final. */
+    /**
+     * Returns the nullable codec of a component or element for its declared class: tagged unless that class is final.
+     */
     Codec<Object> forDeclared(Class<?> type) {
         boolean certain = (leaves.containsKey(type) && isFinal(type))
                 || type.isEnum()
@@ -404,12 +416,12 @@ public final class CodecRegistry {
         return tagged;
     }
 
-    /** The built-in codec with this {@link Codec#number}. */
+    /** Returns the built-in codec with this {@link Codec#number}. */
     Codec<Object> withNumber(int number) {
         return numbers.codec(number);
     }
 
-    /** The codecs that have numbers. */
+    /** Returns the codecs that have numbers. */
     List<Codec<Object>> numbered() {
         return numbers.codecs();
     }

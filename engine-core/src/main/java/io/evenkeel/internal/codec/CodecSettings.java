@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How values of classes that no built-in codec covers become bytes. Immutable.
+ * The serialization settings for classes that no built-in codec covers. Immutable.
  *
- * @param serializer what takes them
- * @param kryoRegistrationRequired whether Kryo refuses classes that were not registered
+ * @param serializer the fallback serializer
+ * @param kryoRegistrationRequired whether Kryo rejects unregistered classes
  * @param kryoClassesToRegister names of the classes that Kryo writes as a number instead of a name; their order is part
  *     of the encoding
  */
 public record CodecSettings(
         Serializer serializer, boolean kryoRegistrationRequired, List<String> kryoClassesToRegister) {
 
-    /** What takes values that no built-in codec covers. */
+    /** The fallback serializer for values that no built-in codec covers. */
     public enum Serializer {
         KRYO,
         JAVA

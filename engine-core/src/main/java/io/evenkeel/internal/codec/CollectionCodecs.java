@@ -7,11 +7,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codecs of the JDK's plain collections. What is read back has the same elements in the same order and the same {@link
- * CollectionKind}. None is canonical: elements may have several classes with equal values, and sets and maps have no order.
+ * The codecs of the JDK's plain collections. A round trip preserves the elements, their order and the {@link
+ * CollectionKind}. None is canonical: elements may have several classes with equal values, and sets and maps
+ * have no order.
  *
  * <pre>
- * 0x80, 0x00, kind      left out for a mutable collection; no element count is written as these two bytes
+ * 0x80, 0x00, kind      omitted for a mutable collection; no element count is written as these two bytes
  * the elements          of a map: all keys, then all values in the same order
  *                       of a wrapper: see {@link WrappedCollections}
  * </pre>
@@ -175,7 +176,7 @@ final class CollectionCodecs {
         }
     }
 
-    /** What is inside, or null, by the tagged codec. */
+    /** Writes the content, or null, with the tagged codec. */
     private static final class OptionalCodec implements Codec<Object> {
 
         private final CodecRegistry registry;
@@ -200,7 +201,7 @@ final class CollectionCodecs {
         }
 
         @Override
-        @SuppressWarnings("NullAway") // the tagged codec takes null
+        @SuppressWarnings("NullAway") // the tagged codec accepts null
         public void write(Object value, ByteWriter out) {
             registry.tagged().write(((Optional<?>) value).orElse(null), out);
         }

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How collections, entries and Optional are hashed and compared as keys: by what they contain. */
+/** Hashes and compares collections, entries and Optional as keys, by their content. */
 final class CollectionKeys {
 
     private CollectionKeys() {}
 
-    /** The hash of elements in any order. */
+    /** Returns the hash of elements in any order. */
     private static long unorderedHash(Collection<?> elements) {
         long sum = 0;
         for (Object element : elements) {
@@ -25,7 +25,7 @@ final class CollectionKeys {
         return StructuralHash.mix(sum + elements.size());
     }
 
-    /** Whether two collections hold the same elements, each as often, in any order. */
+    /** Returns whether two collections hold the same elements with the same multiplicities, in any order. */
     private static boolean unorderedEqual(Collection<?> left, Collection<?> right) {
         if (left.size() != right.size()) {
             return false;
@@ -56,7 +56,7 @@ final class CollectionKeys {
         }
     }
 
-    /** The entries of a map as lists of key and value. */
+    /** Returns the entries of a map as lists of key and value. */
     private static List<List<@Nullable Object>> entries(Map<?, ?> map) {
         List<List<@Nullable Object>> entries = new ArrayList<>(map.size());
         map.forEach((key, value) -> entries.add(Arrays.asList(key, value)));

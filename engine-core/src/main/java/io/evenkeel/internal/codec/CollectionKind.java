@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a plain JDK collection behaves, apart from its elements and their order. Ordinals are in stored files: new constants go
- * at the end.
+ * The behaviour of a plain JDK collection, apart from its elements and their order. Ordinals are stored in files: new
+ * constants go at the end.
  */
 @SuppressWarnings({"NullAway", "EnumOrdinal"}) // elements may be null; ordinals are the stored numbers
 enum CollectionKind {

@@ -13,11 +13,12 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * What of a record class is the compiler's, which reflection can't tell; nothing where the class file can't be read. Immutable.
+ * The members of a record class that are compiler-generated, which reflection can't determine; none if the class file
+ * can't be read. Immutable.
  *
- * @param equality whether {@code equals} and {@code hashCode} consist of one call to {@code java.lang.runtime.ObjectMethods},
- *     or to its {@linkplain Prelinked prelinked} form
- * @param constructor whether the canonical constructor does nothing but assign each component
+ * @param equality whether {@code equals} and {@code hashCode} consist of one call to
+ *     {@code java.lang.runtime.ObjectMethods}, or to its {@linkplain Prelinked prelinked} form
+ * @param constructor whether the canonical constructor only assigns each component
  */
 record CompilersParts(boolean equality, boolean constructor) {
 
@@ -53,7 +54,7 @@ record CompilersParts(boolean equality, boolean constructor) {
                         && call.name.equals(method + Prelinked.RECORD_METHOD_SUFFIX);
     }
 
-    /** Whether it calls the constructor above, then loads and stores each component in turn, and returns. */
+    /** Returns whether the code only calls the superclass constructor, assigns each component in order, and returns. */
     private static boolean onlyAssigns(List<AbstractInsnNode> code, RecordComponent[] components) {
         if (code.size() != 3 + 3 * components.length || code.get(1).getOpcode() != Opcodes.INVOKESPECIAL) {
             return false;

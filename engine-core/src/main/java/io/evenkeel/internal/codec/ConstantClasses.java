@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Classes of the JDK whose objects never change, which functions may hold and share. Stateless. */
+/** Classes of the JDK whose instances are immutable, which functions may hold and share. Stateless. */
 public final class ConstantClasses {
 
     private static final Set<Class<?>> VALUES = Set.of(
@@ -55,7 +55,7 @@ public final class ConstantClasses {
 
     private ConstantClasses() {}
 
-    /** Whether nothing about its objects changes. */
+    /** Returns whether instances of the class are deeply immutable. */
     public static boolean isValue(Class<?> type) {
         return VALUES.contains(type);
     }
@@ -65,7 +65,7 @@ public final class ConstantClasses {
         return type == Row.class || type == Schema.class || type == ColumnType.class;
     }
 
-    /** Whether its objects always hold the same ones, which may change themselves. */
+    /** Returns whether instances of the class always hold the same objects, which may themselves be mutable. */
     public static boolean isHolder(Class<?> type) {
         return HOLDERS.contains(type);
     }

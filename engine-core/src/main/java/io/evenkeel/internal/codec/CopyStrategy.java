@@ -19,7 +19,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * How {@link ValueCopier} copies the objects of one class. Immutable.
+ * The strategy by which {@link ValueCopier} copies the objects of one class. Immutable.
  *
  * @param fields the instance fields, for {@link Kind#FIELDS}
  * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}, if it may return
@@ -72,7 +72,7 @@ record CopyStrategy(
         try {
             return readResolve != null && readResolve.invoke(copy) == original;
         } catch (InvocationTargetException e) {
-            return false; // a class that refuses to be deserialized can still be copied
+            return false; // a class that fails to deserialize can still be copied
         }
     }
 
@@ -113,7 +113,7 @@ record CopyStrategy(
                 .orElse(null);
     }
 
-    /** Such a method initializes or registers a deserialized object, and says nothing about singletons. */
+    /** Such a method initializes or registers a deserialized object, and does not indicate a singleton. */
     private static boolean returnsOnlyThis(Method method) {
         return ClassFiles.code(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method))
                 .filter(code -> Arrays.stream(code.instructions.toArray())

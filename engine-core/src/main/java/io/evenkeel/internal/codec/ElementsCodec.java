@@ -21,7 +21,7 @@ final class ElementsCodec {
         this.registry = registry;
     }
 
-    /** The number of elements that come next; refused if they can't be there, as each takes a byte at least. */
+    /** Returns the element count; rejects one above the remaining bytes, as each element takes at least one byte. */
     static int readSize(ByteReader in) {
         int size = in.readVarInt();
         if (size < 0 || size > in.remaining()) {
@@ -48,7 +48,7 @@ final class ElementsCodec {
         }
     }
 
-    /** The codec of the first element, if it takes all. */
+    /** Returns the codec of the first element if it accepts all elements. */
     private Codec<Object> common(Collection<?> values) {
         Codec<Object> codec = registry.forValue(values.iterator().next());
         for (Object value : values) {

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A few rows as bytes, to travel between driver and tasks. Immutable by convention: nobody writes to the array.
+ * A few encoded rows, sent between the driver and tasks. Immutable by convention: the array is never modified.
  *
- * @param codec descriptor of the codec that all rows are written by
+ * @param codec descriptor of the codec of all rows
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over once
 public record EncodedRows(String codec, int rows, byte[] bytes) implements Serializable {
 
-    /** Writes rows, by the codec of their class if they have one in common. */
+    /** Encodes rows, with the codec of their class if they all have the same. */
     public static EncodedRows encode(List<?> rows, CodecRegistry codecs) {
         return encode(rows, codecs, 0);
     }
 
-    /** Encodes rows whose length is roughly known, which spares the copies of a growing buffer. */
+    /** Encodes rows whose length is roughly known, which avoids the copies of a growing buffer. */
     public static EncodedRows encode(List<?> rows, CodecRegistry codecs, long expectedBytes) {
         Codec<Object> codec = commonCodec(rows, codecs);
         ByteWriter out = new ByteWriter((int) Math.min(1 << 30, 1024 + expectedBytes + expectedBytes / 16));

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
 
     /**
-     * Numbers that stand for classes in encodings, behind those that Kryo gives itself. The application's classes follow in
-     * the order in which they are registered: so no class is ever added here.
+     * The class ids in encodings, after those that Kryo assigns itself. The application's classes follow in
+     * registration order, so no class may ever be added here.
      */
     private static final Map<Integer, Class<?>> REGISTERED = Map.ofEntries(
             Map.entry(10, ArrayList.class),
@@ -103,7 +103,7 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
     }
 
     /**
-     * A new instance.
+     * Returns a new instance.
      *
      * @throws EngineException if a class to register is not found
      */
@@ -112,13 +112,13 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
         return configure(new LosslessKryo(), loader, settings);
     }
 
-    /** A new instance for reading values that have no format marker. */
+    /** Returns a new instance for reading values that have no format marker. */
     static Kryo createLegacy(ClassLoader loader, CodecSettings settings) {
         withoutUnsafe();
         return configure(new LegacyKryo(), loader, settings);
     }
 
-    /** The serializer of lambdas. */
+    /** Returns the serializer of lambdas. */
     abstract Serializer<?> closureSerializer();
 
     private static Kryo configure(EngineKryo kryo, ClassLoader loader, CodecSettings settings) {
@@ -135,7 +135,7 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
         return kryo;
     }
 
-    /** Kryo takes {@code sun.misc.Unsafe} where it can, and only a system property keeps it from that. */
+    /** Kryo uses {@code sun.misc.Unsafe} where it can, and only a system property disables that. */
     private static void withoutUnsafe() {
         if (System.getProperty("kryo.unsafe") == null) {
             System.setProperty("kryo.unsafe", "false");

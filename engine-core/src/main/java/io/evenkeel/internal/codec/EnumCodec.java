@@ -55,7 +55,7 @@ final class EnumCodec implements Codec<Object> {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"
-    }) // valueOf wants one enum type, and this class knows it only at run time
+    }) // valueOf needs a specific enum type, which is known only at run time
     private Object constant(String name) {
         try {
             return Enum.valueOf((Class) type, name);

@@ -43,9 +43,11 @@ final class HashedTypes {
     }
 
     /**
-     * Returns the types, without those that have the same hash code in every JVM. {@code Object} stands for unreadable code.
+     * Returns the types, without those that have the same hash code in every JVM. {@code Object} stands for unreadable
+     * code.
      *
-     * @param storedOnly whether to look only at the code that stores a hash code in a field which {@code hashCode} reads
+     * @param storedOnly whether to inspect only the code that stores a hash code in a field which {@code hashCode}
+     *     reads
      */
     static Set<Class<?>> of(Class<?> type, boolean storedOnly) {
         try {
@@ -127,7 +129,7 @@ final class HashedTypes {
         }
     }
 
-    /** Looks at a lambda or method reference, whose operands have the types that it declares. */
+    /** Inspects a lambda or method reference, whose operands have the types that it declares. */
     private void reference(Class<?> context, Handle target) throws AnalyzerException {
         List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(target.getDesc())));
         operands.add(0, Type.getObjectType(target.getOwner()));
@@ -156,7 +158,7 @@ final class HashedTypes {
                 add(operands.get(operands.size() - parameters.length + i), context);
             }
         }
-        // The code of a builder would only say that it hashes objects of any type.
+        // The code of a builder would only show that it hashes objects of any type.
         if (!takesObjects || named.isAssignableFrom(context)) {
             follow(named, name, descriptor);
             if (opcode != Opcodes.INVOKESTATIC && opcode != Opcodes.INVOKESPECIAL && named.isAssignableFrom(keyType)) {

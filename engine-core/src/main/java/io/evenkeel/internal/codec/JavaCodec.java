@@ -14,10 +14,10 @@ import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 
-/** Java serialisation, with classes found by the application's class loader. Thread-safe: keeps no state. */
+/** Java serialization that resolves classes with the application's class loader. Stateless and thread-safe. */
 final class JavaCodec extends SerializerCodec {
 
-    /** For each class, a field of the application that Java serialisation would drop without being told to. */
+    /** For each class, a non-transient application field that Java serialization would silently drop. */
     private static final ClassValue<Optional<String>> DROPPED_FIELD = new ClassValue<>() {
         @Override
         protected Optional<String> computeValue(Class<?> type) {
@@ -107,7 +107,7 @@ final class JavaCodec extends SerializerCodec {
         }
 
         @Override
-        @SuppressWarnings("deprecation") // the stream wants the class of a proxy that it makes itself
+        @SuppressWarnings("deprecation") // the stream needs the proxy class and creates the instance itself
         protected Class<?> resolveProxyClass(String[] interfaces) throws ClassNotFoundException {
             Class<?>[] types = new Class<?>[interfaces.length];
             for (int i = 0; i < types.length; i++) {

@@ -19,9 +19,10 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which JDK classes the list, set and map codecs take: {@link ArrayList}, the hash sets and hash maps, and the non-public
- * classes ({@code List.of}, {@code Collections.unmodifiableMap}, views) that offer no more than a list, a set or a map. {@link
- * CollectionKind} tells their behaviours apart. Stateless.
+ * The JDK classes that the list, set and map codecs accept: {@link ArrayList}, the hash sets and hash maps, and the
+ * non-public classes ({@code List.of}, {@code Collections.unmodifiableMap}, views) that offer no more than a list, a
+ * set or a map. {@link
+ * CollectionKind} distinguishes their behaviours. Stateless.
  */
 final class JdkCollections {
 
@@ -34,7 +35,7 @@ final class JdkCollections {
 
     private JdkCollections() {}
 
-    /** The descriptor of the codec for this class, or null if it is no plain collection. */
+    /** Returns the descriptor of the codec for this class, or null if it is no plain collection. */
     static @Nullable String descriptor(Class<?> type) {
         if (type == ArrayList.class) {
             return LIST;
@@ -52,7 +53,7 @@ final class JdkCollections {
         return CollectionKind.ofClass(type) == CollectionKind.WRAPPER;
     }
 
-    /** Whether the class is a view of another collection that can only be written as a copy of its elements. */
+    /** Returns whether the class is a view of another collection that can only be written as a copy of its elements. */
     static boolean isView(Class<?> type) {
         return isInternal(type) && !Serializable.class.isAssignableFrom(type);
     }

@@ -31,13 +31,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** How JDK classes are split into parts and rebuilt through their public methods. Stateless. */
+/** Splits JDK objects into parts and rebuilds them through their public methods. Stateless. */
 @SuppressWarnings("EnumOrdinal") // the stored numbers of CollectionKind
 final class JdkParts {
 
     private JdkParts() {}
 
-    /** The serializer of a class that holds other objects, or null. */
+    /** Returns the serializer of a class that holds other objects, or null. */
     static @Nullable Serializer<?> ofContainer(Class<?> type) {
         if (type == Optional.class) {
             return new PartsSerializer<Optional<?>>(
@@ -96,12 +96,12 @@ final class JdkParts {
         return new PartsSerializer<Map.Entry<?, ?>>(entry -> new Object[] {entry.getKey(), entry.getValue()}, build);
     }
 
-    /** The serializer of a class that holds only numbers and strings, or null. */
+    /** Returns the serializer of a class that holds only numbers and strings, or null. */
     static @Nullable Serializer<?> ofValue(Class<?> type) {
         if (type == Timestamp.class) {
             return new DefaultSerializers.TimestampSerializer();
         }
-        if (type == ZonedDateTime.class) { // Kryo drops the offset, which tells the two times in an overlap apart
+        if (type == ZonedDateTime.class) { // Kryo drops the offset, which disambiguates the times in an overlap
             return new PartsSerializer<ZonedDateTime>(
                     time -> new Object[] {time.toInstant(), time.getZone().getId()},
                     parts -> ZonedDateTime.ofInstant((Instant) parts[0], ZoneId.of((String) parts[1])));
@@ -116,7 +116,7 @@ final class JdkParts {
         return ofStatistics(type);
     }
 
-    /** Whether the calendar is fully described by its time, its week rules and the ID of its zone. */
+    /** Returns whether the calendar is fully described by its time, its week rules and the ID of its zone. */
     static boolean isPlainCalendar(GregorianCalendar calendar) {
         TimeZone zone = calendar.getTimeZone();
         return calendar.isLenient()

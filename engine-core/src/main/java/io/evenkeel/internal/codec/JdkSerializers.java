@@ -127,7 +127,7 @@ final class JdkSerializers {
     private JdkSerializers() {}
 
     /**
-     * The serializer of a JDK class, or null if it is not listed.
+     * Returns the serializer of a JDK class, or null if it is not listed.
      *
      * @param usual creates Kryo's default serializer for the class
      */

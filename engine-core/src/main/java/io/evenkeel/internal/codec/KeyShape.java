@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How values of one class are hashed and compared as keys. Immutable. */
+/** Hashes and compares the values of one class as keys. Immutable. */
 abstract class KeyShape {
 
-    /** Kept with each class, so that a shape goes when its class goes. */
+    /** Cached per class, so that a shape is unloaded with its class. */
     private static final ClassValue<KeyShape> SHAPES = new ClassValue<>() {
         @Override
         protected KeyShape computeValue(Class<?> type) {
@@ -33,7 +33,7 @@ abstract class KeyShape {
     /** Compares a value of this shape with any other. */
     abstract boolean equal(Object value, Object other);
 
-    /** Refuses a value that can't be a key, also one within it. */
+    /** Rejects a value that can't be a key, or contains such a value. */
     abstract void check(Object value);
 
     private static KeyShape choose(Class<?> type) {
@@ -175,7 +175,7 @@ abstract class KeyShape {
         void check(Object value) {}
     }
 
-    /** A value that knows itself when it equals another. */
+    /** A value that is compared by its own {@code equals}. */
     private static final class Own extends KeyShape {
 
         private final ToIntFunction<Object> hashCode;

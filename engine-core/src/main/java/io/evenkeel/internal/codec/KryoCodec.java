@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Kryo, with classes found by the application's class loader.
  *
- * <p>Thread-safe: each use takes an instance of Kryo for itself and gives it back after it went well. Kryo's classes are
- * loaded at the first use.
+ * <p>Thread-safe: each call borrows a pooled Kryo instance and returns it on success. Kryo's classes are loaded on
+ * first use.
  *
  * <pre>
  * 0, 1, the value as {@link LosslessKryo} writes it
@@ -36,7 +36,7 @@ final class KryoCodec extends SerializerCodec {
     private final JavaCodec java;
     private final ClassLoader loader;
     private final CodecSettings settings;
-    /** Each instance is taken out by one thread, which sees all that the one before did to it. */
+    /** One thread at a time borrows an instance; the queue makes the previous thread's changes visible to it. */
     private final ConcurrentLinkedQueue<Instance> idle = new ConcurrentLinkedQueue<>();
 
     private final ConcurrentLinkedQueue<Kryo> idleLegacy = new ConcurrentLinkedQueue<>();
@@ -96,7 +96,7 @@ final class KryoCodec extends SerializerCodec {
         return new EngineException(ErrorCode.VALUE_NOT_SERIALIZABLE, subject + withRoot(cause) + "; " + wayOut, cause);
     }
 
-    /** Kryo wraps what went wrong, often without saying what it was. */
+    /** Returns the message with the root cause, which Kryo's wrapper exceptions often omit. */
     private static String withRoot(Throwable failure) {
         List<Throwable> causes = Thrown.causes(failure);
         String text = Thrown.textOf(failure);
@@ -149,7 +149,7 @@ final class KryoCodec extends SerializerCodec {
         }
     }
 
-    /** How many instances wait to be used. */
+    /** Returns the number of idle instances. */
     int idle() {
         return idle.size();
     }

@@ -9,7 +9,9 @@ abstract class LeafCodec<T> implements Codec<T> {
     private final Class<T> type;
     private final String descriptor;
 
-    /** @param number as {@link Codec#number} says */
+    /**
+     * @param number see {@link Codec#number}
+     */
     LeafCodec(int number, Class<T> type, String descriptor) {
         this.number = number;
         this.type = type;

@@ -68,7 +68,7 @@ final class LosslessKryo extends EngineKryo {
             this.resolvedByJava = resolvedByJava;
         }
 
-        /** Whether the cycle survives if the whole value is written by Java serialization. */
+        /** Returns whether the cycle survives if the whole value is written by Java serialization. */
         boolean resolvedByJava() {
             return resolvedByJava;
         }

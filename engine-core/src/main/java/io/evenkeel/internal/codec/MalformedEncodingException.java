@@ -3,7 +3,7 @@ package io.evenkeel.internal.codec;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 
-/** Bytes that no codec wrote in this form. */
+/** Thrown for bytes that are not a valid encoding. */
 public final class MalformedEncodingException extends EngineException {
 
     public MalformedEncodingException(String message) {

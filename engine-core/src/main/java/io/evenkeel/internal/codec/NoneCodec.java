@@ -2,7 +2,7 @@ package io.evenkeel.internal.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** The codec of what is not there: writes no byte, reads null. Immutable. */
+/** The codec for absent values: writes no bytes and reads null. Immutable. */
 final class NoneCodec implements Codec<Object> {
 
     static final String DESCRIPTOR = "none";
@@ -21,7 +21,7 @@ final class NoneCodec implements Codec<Object> {
     public void write(@Nullable Object value, ByteWriter out) {}
 
     @Override
-    @SuppressWarnings("NullAway") // null is the only value of this codec, and generics can't say so
+    @SuppressWarnings("NullAway") // null is this codec's only value, which generics can't express
     public Object read(ByteReader in) {
         return null;
     }

@@ -2,7 +2,7 @@ package io.evenkeel.internal.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** Another codec's values, or null: a byte 0 for null, or a byte 1 and the value. Immutable. */
+/** Adds null to another codec: a byte 0 for null, or a byte 1 and the value. Immutable. */
 final class NullableCodec implements Codec<Object> {
 
     static final String PREFIX = "nullable:";
@@ -13,7 +13,7 @@ final class NullableCodec implements Codec<Object> {
         this.codec = codec;
     }
 
-    /** The codec of what is not null. */
+    /** Returns the codec of the non-null values. */
     Codec<Object> ofValues() {
         return codec;
     }
@@ -39,7 +39,7 @@ final class NullableCodec implements Codec<Object> {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // null is a value of this codec, and generics can't say so
+    @SuppressWarnings("NullAway") // null is a value of this codec, which generics can't express
     public Object read(ByteReader in) {
         return Primitives.readBoolean(in) ? codec.read(in) : null;
     }

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.codec;
 
 /**
- * The names that the build gives to lambdas and record methods when it prelinks the engine's jars. Code that inspects
+ * The names that the build assigns to lambdas and record methods when it prelinks the engine's jars. Code that inspects
  * classes uses them to treat both forms alike. Stateless.
  */
 public final class Prelinked {
 
-    /** Stands between the name of the enclosing class and the number of the lambda. */
+    /** Separates the name of the enclosing class from the number of the lambda. */
     public static final String LAMBDA_INFIX = "$$Lambda_";
 
     /** Follows {@code equals} or {@code hashCode} in the name of the static method that implements it. Not legal in Java. */

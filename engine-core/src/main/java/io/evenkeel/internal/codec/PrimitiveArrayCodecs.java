@@ -3,8 +3,8 @@ package io.evenkeel.internal.codec;
 import java.util.List;
 
 /**
- * The codecs of arrays of primitives, but for bytes: a varint length and the elements, encoded as {@link Primitives}
- * says.
+ * The codecs of primitive arrays other than byte arrays: a varint length and the elements, encoded as in
+ * {@link Primitives}.
  */
 final class PrimitiveArrayCodecs {
 
@@ -30,7 +30,7 @@ final class PrimitiveArrayCodecs {
             this.width = width;
         }
 
-        /** The length of the array that comes next; refused if its elements can't be there. */
+        /** Returns the length of the next array; rejects it if the elements exceed the remaining bytes. */
         final int readLength(ByteReader in) {
             int length = in.readVarInt();
             if (length < 0 || (long) length * width > in.remaining()) {

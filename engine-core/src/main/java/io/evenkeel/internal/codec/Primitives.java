@@ -1,18 +1,18 @@
 package io.evenkeel.internal.codec;
 
 /**
- * The encodings of primitive values: big-endian with the sign turned round, so that unsigned bytes compare as the
+ * The encodings of primitive values: big-endian with the sign bit flipped, so that unsigned bytes compare as the
  * numbers do.
  *
- * <p>Floating-point numbers keep the sign of zero, since a value must not lose it; all NaN are one. So the two zeros,
- * which are equal as keys, have two encodings: codecs of floating-point numbers are ordered (as {@link Double#compare}
- * orders) but not canonical.
+ * <p>Floating-point numbers keep the sign of zero, since a value must not lose it; all NaNs have one encoding. So the
+ * two zeros, which are equal as keys, have two encodings: codecs of floating-point numbers are ordered (as
+ * {@link Double#compare} orders) but not canonical.
  */
 public final class Primitives {
 
     private Primitives() {}
 
-    /** How many bytes a value of a primitive type takes. */
+    /** Returns the width of a primitive type in bytes. */
     static int width(Class<?> type) {
         return switch (type.getName()) {
             case "boolean", "byte" -> 1;

@@ -9,8 +9,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Writes and reads the components of records of one class, one after the other. Each class, with the codecs of its components, has
- * a class of its own for that, to which the codecs are constants. Stateless.
+ * Writes and reads the components of one record class in order. A subclass is generated for each record class and set
+ * of component codecs, in which the codecs are constants. Stateless.
  */
 public abstract class RecordBytes {
 
@@ -22,10 +22,10 @@ public abstract class RecordBytes {
     /** Writes the components of a record of the class. */
     public abstract void write(Object row, ByteWriter out);
 
-    /** Reads components, and makes a record of them. Throws what its constructor throws. */
+    /** Reads the components and returns a record of them. Propagates the constructor's exceptions. */
     public abstract Object read(ByteReader in) throws Throwable;
 
-    /** What does so for records of a class, of which there is at least one component. */
+    /** Returns the generated implementation for a record class, which must have at least one component. */
     static RecordBytes of(RecordShape shape, List<RecordCodec.Part> parts, MethodHandle constructor) {
         RecordCode made = new RecordCode(RecordBytes.class);
         made.method("write", MethodType.methodType(void.class, Object.class, ByteWriter.class), code -> {

@@ -15,14 +15,14 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * A class in the making whose methods move the components of records, one after the other, as a program would that is written by
- * hand. What they need of the records' classes, and what else they are given, are constants to the compiler of the JVM. Who
- * writes a branch writes the frame behind it. Confined to one thread.
+ * Builds a class whose methods move record components one by one, as hand-written code would. Whatever the methods need
+ * from the record classes, and any other object passed to them, is a constant to the JIT compiler. A caller that emits
+ * a branch must emit the stack map frame after it. Confined to one thread.
  */
 public final class RecordCode {
 
     private static final String HANDLE = Type.getInternalName(MethodHandle.class);
-    /** Pairs are in most rows, and need no handles, which are slow until the JVM has compiled them well. */
+    /** Most rows contain pairs. They need no method handles, which are slow until the JIT has optimized them. */
     private static final String PAIR = Type.getInternalName(Pair.class);
 
     private static final String HANDLES = Type.getInternalName(MethodHandles.class);
@@ -38,7 +38,9 @@ public final class RecordCode {
     private final MethodVisitor initializer;
     private int helpers;
 
-    /** @param parent a public class whose constructor takes nothing */
+    /**
+     * @param parent a public class with a no-argument constructor
+     */
     public RecordCode(Class<?> parent) {
         this.parent = parent;
 
@@ -61,7 +63,7 @@ public final class RecordCode {
         code.visitEnd();
     }
 
-    /** Writes a method that others of this class {@link #invoke}, and returns its name. */
+    /** Writes a method that other methods of this class {@link #invoke}, and returns its name. */
     public String helper(MethodType type, Consumer<MethodVisitor> body) {
         String name = "helper" + helpers++;
         method(name, type, body);
@@ -75,7 +77,7 @@ public final class RecordCode {
 
     /**
      * Loads a constant from a static final field. A dynamic constant would be resolved only when its branch first runs,
-     * and until then JDK 17 refuses to compile the method, for good.
+     * and until then JDK 17 marks the method as permanently uncompilable.
      */
     public void load(MethodVisitor code, Object constant, Class<?> type) {
         String field = "constant" + constants.size();
@@ -93,12 +95,12 @@ public final class RecordCode {
         constants.add(constant);
     }
 
-    /** Loads a component of the record that a variable has: a number, or any object. */
+    /** Loads a component of the record in a local variable, as a primitive or as an object. */
     public void loadComponent(MethodVisitor code, RecordShape shape, int component, int variable) {
         loadComponent(code, shape, component, () -> code.visitVarInsn(Opcodes.ALOAD, variable));
     }
 
-    /** Loads a component of a record that is loaded first. */
+    /** Loads a component of the record that the callback loads. */
     public void loadComponent(MethodVisitor code, RecordShape shape, int component, Runnable record) {
         if (shape.type() == Pair.class) {
             record.run();
@@ -116,14 +118,14 @@ public final class RecordCode {
     }
 
     /**
-     * Makes a record of what the body loads for each component, which must be of the {@link #argument} types, and leaves it on the
-     * stack.
+     * Emits code that creates a record and leaves it on the stack. The callback loads each component, which must have
+     * its {@link #argument} type.
      */
     public void makeRecord(MethodVisitor code, RecordShape shape, Consumer<Integer> arguments) {
         makeRecord(code, shape, shape.constructor(), arguments);
     }
 
-    /** The same by a handle of the type of the canonical constructor. */
+    /** Emits the creation of a record through a handle that has the type of the canonical constructor. */
     void makeRecord(MethodVisitor code, RecordShape shape, MethodHandle constructor, Consumer<Integer> arguments) {
         MethodType type = constructor.type();
         if (shape.type() == Pair.class) {
@@ -147,12 +149,15 @@ public final class RecordCode {
         code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, HANDLE, "invokeExact", type.toMethodDescriptorString(), false);
     }
 
-    /** The type that a component is made of: its own where that is known here, else any object, which is looked at then. */
+    /**
+     * Returns the argument type of a component: its own type if the generated class can refer to it, otherwise
+     * {@code Object}, which is checked at run time.
+     */
     public static Class<?> argument(RecordShape shape, int component) {
         return known(shape.components().get(component).type());
     }
 
-    /** A type itself where it is known here, else {@code Object}. */
+    /** Returns the type itself if the generated class can refer to it, otherwise {@code Object}. */
     public static Class<?> known(Class<?> type) {
         return type.isPrimitive() || isKnown(type) ? type : Object.class;
     }
@@ -166,7 +171,7 @@ public final class RecordCode {
         }
     }
 
-    /** Defines the class, and makes an object of it. */
+    /** Defines the class and returns an instance of it. */
     public Object instance() {
         initializer.visitInsn(Opcodes.RETURN);
         initializer.visitMaxs(0, 0);

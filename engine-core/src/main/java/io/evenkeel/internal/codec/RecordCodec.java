@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec of one record class: its components, one after the other. A primitive component is written as {@link
- * Primitives} says, one of a final class by the codec of that class, any other by a codec that the first value chose
+ * The codec of one record class: its components in order. A primitive component is encoded as in {@link
+ * Primitives}, one of a final class by the codec of that class, and any other by a codec inferred from the first value
  * (see {@link #narrowed}) or by the tagged codec.
  *
- * <p>Values are read from fields and built by the canonical constructor, by {@link RecordBytes}: nothing is boxed on the way.
+ * <p>{@link RecordBytes} reads the fields and calls the canonical constructor, without boxing.
  *
- * <p>Immutable once {@link #link} was called; a record that contains itself needs the codec before its parts are there.
+ * <p>Immutable after {@link #link}; a recursive record needs the codec before its parts exist.
  */
 final class RecordCodec implements Codec<Object> {
 
@@ -24,30 +24,30 @@ final class RecordCodec implements Codec<Object> {
     private final String descriptor;
     private final boolean isForFiles;
 
-    /** Rejects a record before it is stored if reading would change it; null where that can't happen or reading fails. */
+    /** Rejects a record before it is stored if reading would change it; null if that can't happen or reading fails. */
     private final @Nullable MethodHandle trial;
 
     private List<Part> parts = List.of();
 
-    /** The parts whose codec was chosen by a value: only they may not take another one. */
+    /** The parts whose codec was inferred from a value: only these can reject another value. */
     private Part[] chosen = {};
 
     private Skip[] skips = {};
 
-    /** Made when the first record is written or read. */
+    /** Generated when the first record is written or read. */
     private volatile @Nullable RecordBytes bytes;
 
     private boolean canonical;
 
-    /** What a value must satisfy besides having parts that their codecs accept; null if nothing. */
+    /** A predicate that a value must satisfy in addition to its codecs accepting its parts; null if there is none. */
     private @Nullable Predicate<Object> requirement;
 
     /**
-     * How one component is encoded.
+     * The encoding of one component.
      *
-     * @param component which
-     * @param codec writes it; null for a primitive
-     * @param chosen whether the codec was chosen by a value, so that later values may not fit
+     * @param component the record component
+     * @param codec its codec; null for a primitive
+     * @param chosen whether the codec was inferred from a value, so that later values may not fit
      */
     record Part(RecordShape.Component component, @Nullable Codec<Object> codec, boolean chosen) {
 
@@ -63,10 +63,10 @@ final class RecordCodec implements Codec<Object> {
     }
 
     /**
-     * A stretch of an encoding.
+     * A section of an encoding.
      *
-     * @param width bytes of primitives
-     * @param codec what skips the part behind them; null at the end
+     * @param width the number of bytes of primitives
+     * @param codec skips the part after them; null at the end
      */
     private record Skip(int width, @Nullable Codec<Object> codec) {
 
@@ -95,7 +95,7 @@ final class RecordCodec implements Codec<Object> {
         this.canonical = shape.compilersEquality();
     }
 
-    /** Says how the components are encoded; called once, before anything else. */
+    /** Sets the encodings of the components; called once, before anything else. */
     void link(List<Part> linked) {
         parts = List.copyOf(linked);
         chosen = parts.stream().filter(Part::chosen).toArray(Part[]::new);
@@ -119,7 +119,7 @@ final class RecordCodec implements Codec<Object> {
         return parts;
     }
 
-    /** Finds out again whether the codec is canonical; returns whether that changed. */
+    /** Recomputes whether the codec is canonical; returns whether that changed. */
     boolean settleCanonical() {
         boolean before = canonical;
         canonical = canonical && parts.stream().allMatch(Part::canonical);
@@ -218,8 +218,8 @@ final class RecordCodec implements Codec<Object> {
     }
 
     /**
-     * The same codec with those components narrowed that may be of any class: to codecs given by the caller, in the order
-     * of these components.
+     * Returns a copy of this codec in which the components that may be of any class use the given codecs, in component
+     * order.
      */
     RecordCodec narrowed(List<Codec<Object>> chosen, String narrowedDescriptor) {
         RecordCodec narrowed = new RecordCodec(shape, narrowedDescriptor, isForFiles);
@@ -233,7 +233,7 @@ final class RecordCodec implements Codec<Object> {
         return narrowed;
     }
 
-    /** Whether values of a component may be of any class, so that a codec can be chosen for it. */
+    /** Returns whether values of a component may be of any class, so that a codec can be chosen for it. */
     static boolean isOpen(Part part) {
         return part.codec() instanceof TaggedCodec;
     }

@@ -20,7 +20,7 @@ final class RecordCodecs {
         this.registry = registry;
     }
 
-    /** The codecs of a record class and of those within it, by class. */
+    /** Returns the codecs of a record class and of those within it, by class. */
     static Map<Class<?>, RecordCodec> build(CodecRegistry registry, Class<?> type) {
         RecordCodecs codecs = new RecordCodecs(registry);
         codecs.ofRecord(type);

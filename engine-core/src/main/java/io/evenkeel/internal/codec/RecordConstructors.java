@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Record constructors for decoding. A record can only be rebuilt by its canonical constructor, which runs again on components
- * that it has already processed. That is harmless if it validates or normalizes them, but one that scales a number or draws an
- * id would change the value in every shuffle. Such a record is rejected, but not when it is read from a file: earlier releases wrote
- * it, and the class may have gained a normalization since. Stateless.
+ * Record constructors for decoding. A record can only be rebuilt by its canonical constructor, which runs again on
+ * components that it has already processed. That is harmless if it validates or normalizes them, but one that scales a
+ * number or generates an id would change the value in every shuffle. Such a record is rejected, but not when it is read
+ * from a file: earlier releases wrote it, and the class may have gained a normalization since. Stateless.
  */
 final class RecordConstructors {
 
@@ -35,7 +35,7 @@ final class RecordConstructors {
 
     private RecordConstructors() {}
 
-    /** Whether values of this class are immutable, refer to nothing of the application, and compare by content. */
+    /** Returns whether values of this class are immutable, refer to no application object, and compare by content. */
     static boolean isScalar(Class<?> type) {
         return type.isPrimitive()
                 || MethodType.methodType(type).hasWrappers()
@@ -47,12 +47,15 @@ final class RecordConstructors {
                 || type.getPackageName().equals("java.time");
     }
 
-    /** The canonical constructor, failing if it changes a scalar component, followed by the record's {@code readResolve}. */
+    /**
+     * Returns the canonical constructor, failing if it changes a scalar component, followed by the record's
+     * {@code readResolve}.
+     */
     static MethodHandle checked(RecordShape shape) {
         return CHECKED.get(shape.type());
     }
 
-    /** The same for stored records: it accepts a change, and warns of the first. */
+    /** Returns the constructor for stored records: it accepts changes, and warns about the first. */
     static MethodHandle lenient(RecordShape shape) {
         AtomicBoolean hasWarned = new AtomicBoolean();
         return reporting(shape, change -> {
@@ -63,7 +66,7 @@ final class RecordConstructors {
         });
     }
 
-    /** Takes a record, and fails as {@link #checked} would when the record is decoded. */
+    /** Returns a handle that takes a record, and fails as {@link #checked} would when the record is decoded. */
     static MethodHandle trial(RecordShape shape) {
         MethodHandle[] getters =
                 shape.components().stream().map(RecordShape.Component::getter).toArray(MethodHandle[]::new);

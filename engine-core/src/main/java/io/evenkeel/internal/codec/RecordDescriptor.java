@@ -7,7 +7,7 @@ import java.util.List;
  * The descriptor of a record's codec. Immutable.
  *
  * <pre>
- * record:FINGERPRINT:LENGTH:CLASS            each component as its declared class has it
+ * record:FINGERPRINT:LENGTH:CLASS            each component by the codec of its declared class
  * record:FINGERPRINT:LENGTH:CLASS:LENGTH:DESCRIPTOR…
  *                                            components that may be of any class by these codecs, in their order
  * </pre>
@@ -57,7 +57,7 @@ record RecordDescriptor(String fingerprint, String className, List<String> chose
         }
     }
 
-    /** The fields that were appended to a text, from a place on. */
+    /** Returns the fields that were appended to a string, starting at an offset. */
     static List<String> fields(String text, int from) {
         List<String> fields = new ArrayList<>();
         int position = from;

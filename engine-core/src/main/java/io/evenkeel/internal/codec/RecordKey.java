@@ -5,8 +5,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * How records whose equality is the compiler's are hashed and compared as keys: by their components. Primitive
- * components are not boxed. Immutable.
+ * Hashes and compares records with compiler-generated equality as keys, by their components. Primitive components are
+ * not boxed. Immutable.
  */
 final class RecordKey extends KeyShape {
 
@@ -24,7 +24,7 @@ final class RecordKey extends KeyShape {
                 shape.components().stream().map(RecordKey::equality).toList());
     }
 
-    /** Takes the record, gives a number that is equal for equal components. */
+    /** Returns a handle that maps a record to a number that is equal for equal components. */
     private static MethodHandle hash(RecordShape.Component component) {
         Class<?> type = component.type();
         MethodHandle number;
@@ -42,7 +42,7 @@ final class RecordKey extends KeyShape {
                 number.asType(MethodType.methodType(long.class, argument)), 0, component.getter());
     }
 
-    /** Takes two records, tells whether their components are equal. */
+    /** Returns a handle that tests whether a component is equal in two records. */
     private static MethodHandle equality(RecordShape.Component component) {
         if (component.type().isPrimitive()) {
             MethodHandle same =
@@ -62,7 +62,7 @@ final class RecordKey extends KeyShape {
         }
     }
 
-    @SuppressWarnings("UnusedMethod") // found by its name
+    @SuppressWarnings("UnusedMethod") // looked up by name
     private static boolean same(long left, long right) {
         return left == right;
     }

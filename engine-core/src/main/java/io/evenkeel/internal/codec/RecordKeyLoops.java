@@ -5,30 +5,30 @@ import java.lang.invoke.MethodHandles;
 import java.util.List;
 
 /**
- * Hashes and compares the components of records of one class. Each record class has a class of its own for that, to which the
- * first components are constants, so that the compiler of the JVM reads them without a call. Stateless.
+ * Hashes and compares the components of one record class. Each record class gets its own subclass, in which the handles
+ * of the first components are constants, so that the JIT compiler inlines the reads. Stateless.
  */
 abstract class RecordKeyLoops {
 
     RecordKeyLoops() {}
 
     /**
-     * Those of a record class.
+     * Returns the loops of a record class.
      *
-     * @param hashes take a record and give a number that is equal for equal components
-     * @param equalities take two records and tell whether their components are equal
+     * @param hashes map a record to a number that is equal for equal components
+     * @param equalities test whether a component is equal in two records
      */
     static RecordKeyLoops of(List<MethodHandle> hashes, List<MethodHandle> equalities) {
         return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(hashes, equalities));
     }
 
-    /** The hash of a record whose class has a hash of its own. */
+    /** Returns the hash of a record, seeded with the hash of its class. */
     abstract long hash(long seed, Object value);
 
-    /** Whether two records of the class are equal. */
+    /** Returns whether two records of the class are equal. */
     abstract boolean equal(Object value, Object other);
 
-    /** What each such class is a copy of. */
+    /** The template that is copied for each record class. */
     static final class Template extends RecordKeyLoops {
 
         private static final int CONSTANTS = 6;
@@ -48,7 +48,7 @@ abstract class RecordKeyLoops {
         private static final MethodHandle EQUAL4 = handle(1, 4);
         private static final MethodHandle EQUAL5 = handle(1, 5);
 
-        /** One that is not there is never called. */
+        /** The handle of a component that does not exist is never called. */
         private static MethodHandle handle(int list, int place) {
             List<?> handles = list == 0 ? HASHES : EQUALITIES;
             return COUNT == 0

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param type the class
  * @param components in the order of the canonical constructor
  * @param constructor the canonical constructor, with its own parameter types, returning Object
- * @param compilersEquality whether equals and hashCode are the compiler's, so that records are equal when their
+ * @param compilersEquality whether equals and hashCode are compiler-generated, so that records are equal when their
  *     components are
- * @param compilersConstructor whether the canonical constructor only assigns the components, so that it may be called again
- *     on those of a record
+ * @param compilersConstructor whether the canonical constructor only assigns the components, so that it may be called
+ *     again on those of a record
  */
 public record RecordShape(
         Class<?> type,
@@ -36,7 +36,7 @@ public record RecordShape(
         boolean compilersEquality,
         boolean compilersConstructor) {
 
-    /** Kept with each class, so that a shape goes when its class goes. */
+    /** Cached per class, so that a shape is unloaded with its class. */
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
         @Override
         protected RecordShape computeValue(Class<?> type) {
@@ -52,7 +52,7 @@ public record RecordShape(
      */
     public record Component(Class<?> type, MethodHandle getter) {
 
-        /** What a record has there; numbers in a box. */
+        /** Returns this component of a record; primitives are boxed. */
         public @Nullable Object valueOf(Object record) {
             try {
                 return (Object) getter.invoke(record);
@@ -63,7 +63,7 @@ public record RecordShape(
     }
 
     /**
-     * The shape of a record class.
+     * Returns the shape of a record class.
      *
      * @throws EngineException if the class's module does not let it be read
      */
@@ -71,12 +71,12 @@ public record RecordShape(
         return SHAPES.get(type);
     }
 
-    /** Whether a class is a record whose constructor does nothing but assign the components. */
+    /** Returns whether a class is a record whose constructor only assigns the components. */
     public static boolean isPlain(Class<?> type) {
         try {
             return type.isRecord() && of(type).compilersConstructor();
         } catch (EngineException e) {
-            return false; // its module keeps it closed
+            return false; // its module is not open
         }
     }
 
@@ -96,7 +96,10 @@ public record RecordShape(
                 .toList();
     }
 
-    /** Whether the constructor of this descriptor is the canonical one: what others do is not known. */
+    /**
+     * Returns whether a descriptor is that of the canonical constructor; the behaviour of other constructors is
+     * unknown.
+     */
     public boolean isCanonical(String descriptor) {
         return constructor
                 .type()
@@ -134,7 +137,10 @@ public record RecordShape(
         }
     }
 
-    /** Eight hexadecimal digits that change when names or types of components change, also of records within. */
+    /**
+     * Returns eight hexadecimal digits that change with the names or types of components, including those of nested
+     * records.
+     */
     String fingerprint() {
         CRC32 sum = new CRC32();
         StringBuilder text = new StringBuilder();

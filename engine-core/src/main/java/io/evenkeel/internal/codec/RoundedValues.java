@@ -10,14 +10,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rounds the doubles of a row to about seven digits for a checksum, which then identifies the row although a recomputed sum differs
- * in its last digits. Looks into pairs, records, rows, lists, optionals and arrays of doubles. Stateless.
+ * Rounds the doubles of a row to about seven digits for a checksum, which then identifies the row although a recomputed
+ * sum differs in its last digits. Descends into pairs, records, rows, lists, optionals and arrays of doubles.
+ * Stateless.
  */
 public final class RoundedValues {
 
     private static final long DROPPED_BITS = (1L << 28) - 1;
 
-    /** Digits of an irrational number, so that no common value lies where the rounding changes direction. */
+    /** Digits of an irrational number, so that no common value is on a rounding boundary. */
     private static final long OFFSET = 0x6A09E66;
 
     private RoundedValues() {}

@@ -21,10 +21,10 @@ final class SerializedCopy {
 
     private SerializedCopy() {}
 
-    /** Stands in the stream for a part that is not serializable. */
+    /** Replaces a non-serializable part in the stream. */
     private record Placeholder(int index) implements Serializable {}
 
-    /** The copy, or the value itself if its class refuses to be serialized. */
+    /** Returns the copy, or the value itself if its class rejects serialization. */
     static Object of(Object value, Function<Object, @Nullable Object> copyPart) {
         Map<String, Class<?>> classes = new HashMap<>();
         List<Object> parts = new ArrayList<>();

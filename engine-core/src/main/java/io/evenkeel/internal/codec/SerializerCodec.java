@@ -3,8 +3,8 @@ package io.evenkeel.internal.codec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec of classes that no other codec knows: a varint length and what a serialiser made of the value. Not canonical:
- * equal objects may be serialised differently. Thread-safe.
+ * The fallback codec for classes that no other codec covers: a varint length and the serializer's output. Not
+ * canonical: equal objects may be serialized differently. Thread-safe.
  */
 abstract class SerializerCodec implements Codec<Object> {
 
@@ -21,10 +21,10 @@ abstract class SerializerCodec implements Codec<Object> {
     /** Appends the value's bytes, or throws {@link io.evenkeel.error.EngineException} naming its class. */
     abstract void serialize(Object value, Content content);
 
-    /** Reads a value that has these bytes to itself. */
+    /** Reads a value that occupies exactly these bytes. */
     abstract Object deserialize(byte[] bytes, int offset, int length);
 
-    /** Where a serialiser puts a value's bytes, all at once. */
+    /** Receives the serialized bytes of a value in one call. */
     @FunctionalInterface
     interface Content {
         void put(byte[] bytes, int length);

@@ -31,7 +31,7 @@ final class ShallowJava {
 
     private ShallowJava() {}
 
-    /** Stands for a nested object. Its name is in stored files. */
+    /** A placeholder for a nested object. Its name is in stored files. */
     private record Nested(int index) implements Serializable {}
 
     /**

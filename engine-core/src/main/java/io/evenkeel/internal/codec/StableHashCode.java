@@ -118,7 +118,7 @@ final class StableHashCode {
                 .anyMatch(contract -> contract.isAssignableFrom(type));
     }
 
-    /** The hash codes that the JDK specifies. */
+    /** Returns the hash codes that the JDK specifies. */
     private static ToIntFunction<Object> byContract(Class<?> type) {
         if (Enum.class.isAssignableFrom(type)) {
             return value -> ((Enum<?>) value).name().hashCode();

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The names by which classes stand in stored bytes: in descriptors, in fingerprints of records, in what serialisers write,
- * and in the hashes that decide where a key lies. A class of the engine may move to another package all the same: it gets a
- * line in {@link #MOVED}, is written by the first name of its line, and found by each of them. Classes of applications are
- * called what they are called. Stateless.
+ * The names of classes in stored bytes: in descriptors, record fingerprints, serializer output, and the hashes that
+ * determine a key's partition. An engine class can still move to another package: it gets an entry in {@link #MOVED},
+ * is written under the first name of that entry, and is resolved by any of them. Application classes keep their own
+ * names. Stateless.
  */
 final class StoredNames {
 
-    /** For each class that has moved all names it had, the oldest first, and the one it has now at the end. */
+    /** All names of each class that has moved, from the oldest to the current one. */
     private static final List<List<String>> MOVED = List.of(
             List.of(
                     "io.evenkeel.aggregate.LongCombiner",
@@ -41,17 +41,17 @@ final class StoredNames {
 
     private StoredNames() {}
 
-    /** All names that classes had or have which have moved. */
+    /** Returns all former and current names of the classes that have moved. */
     static Set<String> moved() {
         return Set.copyOf(PRESENT.keySet());
     }
 
-    /** The name that a class is written by; that of an array as {@link Class#getName} has it. */
+    /** Returns the stored name of a class; for an array, in the format of {@link Class#getName}. */
     static String of(Class<?> type) {
         return replaced(type.getName(), FIRST);
     }
 
-    /** The name that the class has now which was written by this one. */
+    /** Returns the current name of the class with this stored name. */
     static String present(String stored) {
         return replaced(stored, PRESENT);
     }
@@ -67,7 +67,7 @@ final class StoredNames {
     }
 
     /**
-     * Finds the class that was written by a name.
+     * Returns the class with a stored name.
      *
      * @throws ClassNotFoundException if there is none
      */

@@ -26,7 +26,7 @@ final class StringCodec extends LeafCodec<String> {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // the one way to copy chars of one byte into an array in one go
+    @SuppressWarnings("deprecation") // the only way to bulk-copy one-byte chars into an array
     public void write(String value, ByteWriter out) {
         if (isWide(value)) {
             writeWide(value, out);
@@ -38,7 +38,7 @@ final class StringCodec extends LeafCodec<String> {
         value.getBytes(0, length, out.array(), start);
     }
 
-    /** The loop is left out by the compiler for a string that holds a byte a char. */
+    /** The JIT compiler eliminates the loop for a Latin-1 string. */
     static boolean isWide(String value) {
         int length = value.length();
         for (int i = 0; i < length; i++) {
@@ -133,7 +133,7 @@ final class StringCodec extends LeafCodec<String> {
         return leftLength - rightLength;
     }
 
-    /** Eight chars in a byte each; a char from 255 on ends what is known, as do all behind it. */
+    /** Returns eight chars, one per byte. A char of 255 or above ends the prefix: later chars are not distinguished. */
     @Override
     public long orderPrefix(byte[] encoded, int offset) {
         return orderPrefix(encoded, offset, 0);

@@ -5,15 +5,15 @@ import io.evenkeel.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When two values are the same key.
+ * Defines when two values are the same key.
  *
  * <ul>
- *   <li>{@code -0.0} and {@code 0.0} are, as are any two NaN, also within other values; null is one only with null.
- *   <li>Numbers of different classes are not: 5 as an Integer and 5 as a Long are two keys.
- *   <li>Arrays of the same class are by their elements; records whose {@code equals} and {@code hashCode} are the
- *       compiler's by their components; lists by their elements in order; sets and maps by their elements in any order,
- *       whatever class of list, set or map they are; so are entries of maps and Optional.
- *   <li>Everything else is by its own {@code equals}, and needs its own {@code hashCode}.
+ *   <li>{@code -0.0} and {@code 0.0} are equal, as are any two NaNs, also within other values; null equals only null.
+ *   <li>Numbers of different classes differ: 5 as an Integer and 5 as a Long are two keys.
+ *   <li>Arrays of the same class are compared by their elements; records with compiler-generated {@code equals} and
+ *       {@code hashCode} by their components; lists by their elements in order; sets and maps by their elements in any
+ *       order, regardless of the list, set or map class. Map entries and Optional are compared by their content.
+ *   <li>Everything else is compared by its own {@code equals}, and needs its own {@code hashCode}.
  * </ul>
  */
 public final class StructuralEquality {
@@ -21,7 +21,7 @@ public final class StructuralEquality {
     private StructuralEquality() {}
 
     /**
-     * Whether two values are the same key.
+     * Returns whether two values are the same key.
      *
      * @throws EngineException with {@link ErrorCode#KEY_WITHOUT_EQUALITY}, as {@link #check}
      */
@@ -39,8 +39,8 @@ public final class StructuralEquality {
     }
 
     /**
-     * Refuses a value that can't be a key: one whose class has only the identity of {@link Object} for equality, or
-     * contains, where that can be seen, something of such a class.
+     * Rejects a value that can't be a key: its class has only the identity equality of {@link Object}, or it contains
+     * an object of such a class, as far as that can be detected.
      *
      * @throws EngineException with {@link ErrorCode#KEY_WITHOUT_EQUALITY}, naming the class
      */
@@ -51,8 +51,8 @@ public final class StructuralEquality {
     }
 
     /**
-     * Refuses a key whose copy, as a codec makes it for another task, has another hash or is not equal to it: rows of equal keys
-     * would not meet.
+     * Rejects a key whose hash or equality changes in a round trip through a codec, because rows with equal keys would
+     * not match in another task.
      *
      * @throws EngineException with {@link ErrorCode#KEY_WITHOUT_EQUALITY}, naming the class
      */

@@ -10,14 +10,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 64-bit hash of what values contain, equal wherever {@link StructuralEquality} says equal, and the same on every JVM.
+ * A 64-bit hash of the content of values, consistent with {@link StructuralEquality} and the same on every JVM.
  *
- * <p>A key is hashed once. Which reducer it belongs to comes from the high bits ({@link #reducer}), its place in a table
- * from others ({@link #slot}), so that the keys of one reducer still spread over its table. All bits are well mixed, but
- * there is no secret: keys made to collide can collide.
+ * <p>A key is hashed once. Its reducer comes from the high bits ({@link #reducer}), its hash table slot from other bits
+ * ({@link #slot}), so that the keys of one reducer still spread over its table. All bits are well mixed, but there is
+ * no secret seed, so crafted keys can collide.
  *
- * <p>Each step of the hash, {@code (hash ^ word) * odd} and a shift, is a permutation of the hash for a given word and of
- * the word for a given hash: inputs that differ in one word never collide before the next word.
+ * <p>Each step of the hash, {@code (hash ^ word) * odd} and a shift, is a permutation of the hash for a given word and
+ * of the word for a given hash: inputs that differ in one word never collide before the next word.
  */
 public final class StructuralHash {
 
@@ -34,7 +34,7 @@ public final class StructuralHash {
     private StructuralHash() {}
 
     /**
-     * The hash of a value. Two numbers of the class {@link Integer} never have the same, nor have two of the class {@link Long}.
+     * Returns the hash of a value. Distinct {@link Integer} values never collide, nor do distinct {@link Long} values.
      *
      * @throws EngineException with {@link ErrorCode#KEY_WITHOUT_EQUALITY} if the value, or one within it, is of a class
      *     that can't be a key
@@ -58,22 +58,22 @@ public final class StructuralHash {
         return KeyShape.of(value.getClass()).hash(value);
     }
 
-    /** What the hash of a record begins with whose equality is the compiler's. */
+    /** Returns the initial hash of a record with compiler-generated equality. */
     public static long ofRecord(Class<?> type) {
         return hashString(StoredNames.of(type));
     }
 
-    /** The hash of a Long. */
+    /** Returns the hash of a Long. */
     public static long ofLong(long number) {
         return mix(number ^ LONG);
     }
 
-    /** The hash of an Integer. */
+    /** Returns the hash of an Integer. */
     public static long ofInteger(long number) {
         return mix(number ^ INTEGER);
     }
 
-    /** The hash of a part of an array of bytes, of which eight are taken at a time. */
+    /** Returns the hash of a range of a byte array, processing eight bytes at a time. */
     public static long hashBytes(byte[] bytes, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         long hash = START ^ length;
@@ -88,7 +88,7 @@ public final class StructuralHash {
         return finish(hash);
     }
 
-    /** The last one to seven bytes as a number; with earlier ones before them where there are. */
+    /** Returns the last one to seven bytes as a number, together with the bytes before them if there are any. */
     private static long tail(byte[] bytes, int offset, int position, int end) {
         if (end - offset >= Long.BYTES) {
             return (long) LONGS.get(bytes, end - Long.BYTES);
@@ -122,7 +122,7 @@ public final class StructuralHash {
         return finish(hash);
     }
 
-    /** The hash of a string whose chars are a byte each. */
+    /** Returns the hash of a string with one byte per char. */
     static long hashNarrowString(byte[] chars, int offset, int length) {
         long hash = START ^ length;
         int end = offset + length;
@@ -145,29 +145,29 @@ public final class StructuralHash {
         return finish(step(hash, charsOf(last)));
     }
 
-    /** Four bytes as four chars. */
+    /** Returns four bytes as four chars. */
     private static long charsOf(int bytes) {
         long chars = bytes & 0xFFFFFFFFL;
         chars = (chars | chars << 16) & 0x0000FFFF0000FFFFL;
         return (chars | chars << 8) & 0x00FF00FF00FF00FFL;
     }
 
-    /** The reducer of a key with this hash, from 0 to {@code reducers - 1}. */
+    /** Returns the reducer of a key with this hash, from 0 to {@code reducers - 1}. */
     public static int reducer(long hash, int reducers) {
         long high = Math.multiplyHigh(hash, reducers);
         return (int) (high + (reducers & (hash >> (Long.SIZE - 1))));
     }
 
     /**
-     * Where to begin to look for a key with this hash in a table.
+     * Returns the first slot to probe for a hash.
      *
-     * @param mask size of the table, a power of two, less 1
+     * @param mask the table size, a power of two, minus 1
      */
     public static int slot(long hash, int mask) {
         return (int) ((hash * MULTIPLIER) >>> 32) & mask;
     }
 
-    /** The bits of a number that are equal for equal keys: one zero, one NaN. */
+    /** Returns the bits of a number, normalized so that equal keys have equal bits: one zero and one NaN. */
     public static long bits(double value) {
         return value == 0 ? 0L : Double.doubleToLongBits(value);
     }
@@ -176,13 +176,13 @@ public final class StructuralHash {
         return value ? 1 : 0;
     }
 
-    /** Takes another component of a record in. */
+    /** Returns the hash with one more record component mixed in. */
     public static long step(long hash, long word) {
         long next = (hash ^ word) * MULTIPLIER;
         return next ^ (next >>> 32);
     }
 
-    /** The hash of a record whose components were taken in. */
+    /** Returns the final hash of a record after all components were mixed in. */
     public static long finish(long hash) {
         long next = (hash ^ (hash >>> 29)) * FINISHER;
         return next ^ (next >>> 32);

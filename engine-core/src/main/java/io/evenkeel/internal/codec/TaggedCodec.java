@@ -6,10 +6,10 @@ import io.evenkeel.internal.record.Detachable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec that takes every value, also null: a reference to the codec of the value's class, then the value.
+ * The codec that accepts any value, including null: a reference to the codec of the value's class, then the value.
  * The values of a group are written as a list. Immutable.
  *
- * <p>Never canonical: it also takes values whose own codecs are not, and what it took can't be told from its descriptor.
+ * <p>Never canonical: it also accepts values whose own codecs are not, and its descriptor does not identify them.
  *
  * <pre>
  * reference: 0                          null, and no value follows
@@ -89,7 +89,7 @@ final class TaggedCodec implements Codec<Object> {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // null is a value of this codec, and generics can't say so
+    @SuppressWarnings("NullAway") // null is a value of this codec, which generics can't express
     public Object read(ByteReader in) {
         int tag = in.readByte();
         return tag == NULL ? null : referenced(tag, in).read(in);

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Makes a copy of a template class that has constants of its own: to the compiler of the JVM they are known, so that it puts
- * what they do into the template's loops. Stateless.
+ * Copies a template class with constants of its own. The JIT compiler sees them as constants, so it inlines their code
+ * into the template's loops. Stateless.
  */
 public final class TemplateClass {
 
     private TemplateClass() {}
 
     /**
-     * An instance of a copy of the template, which takes nothing to be made.
+     * Returns an instance of a copy of the template, which must have a no-argument constructor.
      *
      * @param lookup of the template's package
      */
@@ -25,7 +25,7 @@ public final class TemplateClass {
             byte[] bytes = Objects.requireNonNull(code, "the class file of the template is missing")
                     .readAllBytes();
             MethodHandles.Lookup copy = lookup.defineHiddenClassWithClassData(bytes, constants, true);
-            @SuppressWarnings("unchecked") // a copy is what its template is
+            @SuppressWarnings("unchecked") // a copy has the same supertype as its template
             T made = (T) copy.findConstructor(copy.lookupClass(), MethodType.methodType(void.class))
                     .invoke();
             return made;
@@ -36,7 +36,7 @@ public final class TemplateClass {
         }
     }
 
-    /** The constant at a place; called by a copy of a template with its own lookup. */
+    /** Returns the constant at an index; called by a copy of a template with its own lookup. */
     public static <T> T constant(MethodHandles.Lookup copy, int place, Class<T> type) {
         try {
             return MethodHandles.classDataAt(copy, "_", type, place);

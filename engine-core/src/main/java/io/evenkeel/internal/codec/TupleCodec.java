@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of values, one after the other, each by a codec of its own. What aggregations keep of a group is written
- * so. Immutable.
+ * A fixed number of consecutive values, each with its own codec. Encodes the aggregation state of a group. Immutable.
  *
  * <pre>
  * descriptor:  tuple:KIND:LENGTH:DESCRIPTOR…     KIND is d for a double[], o for an Object[], p for a Pair
@@ -28,7 +27,7 @@ public final class TupleCodec implements Codec<Object> {
         this.parts = List.copyOf(parts);
     }
 
-    /** The descriptor for tuples of a class whose parts have these. */
+    /** Returns the descriptor of a tuple class with these part descriptors. */
     public static String descriptor(Class<?> type, List<String> parts) {
         StringBuilder text = new StringBuilder(PREFIX).append(KINDS.charAt(TYPES.indexOf(type)));
         for (String part : parts) {

@@ -5,9 +5,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Strings as vectors hold them: UTF-8 without a length prefix. An unpaired surrogate takes the three bytes that its code point
- * would have (WTF-8), so every string has exactly one encoding, and {@link #isValid} tells whether a file may hold it. The row
- * encoding of {@link StringCodec} differs, because stored files contain it. Stateless.
+ * Strings as vectors hold them: UTF-8 without a length prefix. An unpaired surrogate takes the three bytes that its
+ * code point would have (WTF-8), so every string has exactly one encoding, and {@link #isValid} checks whether a file
+ * may hold it. The row encoding of {@link StringCodec} differs, because stored files contain it. Stateless.
  */
 public final class Utf8Strings {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

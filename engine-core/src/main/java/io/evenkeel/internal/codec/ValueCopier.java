@@ -37,7 +37,7 @@ public final class ValueCopier {
 
     private final Consumer<Object> uncopied;
 
-    /** Whether singletons are looked for; if not, they are already in {@link #copies}. */
+    /** Whether singletons are detected; if not, they are already in {@link #copies}. */
     private final boolean findsSingletons;
 
     private final boolean detachesGroups;
@@ -51,7 +51,7 @@ public final class ValueCopier {
         this.findsSingletons = findsSingletons;
     }
 
-    /** A value with the same content that shares no mutable state with this one. */
+    /** Returns a value with the same content that shares no mutable state with this one. */
     public static <T extends @Nullable Object> T copy(T value) {
         return copyValue(value, false);
     }
@@ -69,7 +69,9 @@ public final class ValueCopier {
         };
     }
 
-    /** Works like {@link #copy(Object)} for a row that is kept: the values of a group, at any depth, become a list. */
+    /**
+     * Works like {@link #copy(Object)} for a row that is retained: the values of a group, at any depth, become a list.
+     */
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     public static <T extends @Nullable Object> T retained(T row) {
         return (T) copyValue(DetachedRows.detach(row), true);
@@ -82,8 +84,8 @@ public final class ValueCopier {
                 : new ValueCopier(uncopied, true, false).copyRoot(CopyStrategy.of(value.getClass()), value);
     }
 
-    /** What a function returned for an argument; a copy if it is that argument, which the caller does not own. */
-    @SuppressWarnings("ReferenceEquality") // the question is whether it is the same object
+    /** Returns a function's result, or a copy if the result is the argument, which the caller does not own. */
+    @SuppressWarnings("ReferenceEquality") // the test is for identity
     public static <T extends @Nullable Object> T copyIfSame(T result, @Nullable Object argument) {
         // The type test comes first: comparing the reference of a box keeps the JIT compiler from eliminating the box.
         return isScalar(argument) || result != argument ? result : copy(result);

@@ -13,7 +13,7 @@ import java.util.BitSet;
  * The optimizer rules that apply inside tasks. Immutable.
  *
  * @param vectorizes whether operators receive batches
- * @param prunes whether columns that no function reads are left out
+ * @param prunes whether columns that no function reads are pruned
  * @param eliminatesCalls whether calls of pure functions are skipped or memoised
  * @param poisons whether pruned columns hold conspicuous values, so that tests notice a read of them
  */

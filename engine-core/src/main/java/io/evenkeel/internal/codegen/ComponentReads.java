@@ -18,7 +18,7 @@ public final class ComponentReads {
     private final ColumnRules rules;
 
     /**
-     * What a function reads.
+     * The columns that a function reads.
      *
      * @param components the columns that are read; null if all may be
      * @param copied the column that it returns, possibly widened; negative if it does more
@@ -116,12 +116,12 @@ public final class ComponentReads {
                                 .part()));
     }
 
-    /** Returns what a function of these rows reads. */
+    /** Returns the columns that a function of these rows reads. */
     public Reads of(Object function) {
         return of(function, form);
     }
 
-    /** Returns what a function reads whose input is another layout of the same columns. */
+    /** Returns the columns read by a function whose input is another layout of the same columns. */
     public Reads of(Object function, RowForm rows) {
         Analysis analysis = LambdaAnalyzer.analyze(function, rows);
         PartsRead read = analysis.read(PartsRead.ALL);

@@ -16,7 +16,7 @@ import java.util.List;
  * @param kinds how each input is stored
  * @param types the types of all columns
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody changes it
+@SuppressWarnings("ArrayRecordComponent") // never modified
 public record CopiedParts(int key, Class<?> keyType, int[] inputs, List<RowWork.Kind> kinds, Class<?>[] types) {
 
     static final int NONE = -1;

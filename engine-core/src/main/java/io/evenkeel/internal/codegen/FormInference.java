@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers a {@link RowForm} from sample rows, because the declared types say little about the content of a pair: nested
- * records, unboxed numbers, logical types, and the parts that may be null. Stateless.
+ * Infers a {@link RowForm} from sample rows, because the declared types reveal little about the content of a pair:
+ * nested records, unboxed numbers, logical types, and the parts that may be null. Stateless.
  */
 public final class FormInference {
 

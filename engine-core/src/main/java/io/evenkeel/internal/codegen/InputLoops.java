@@ -28,7 +28,7 @@ public abstract class InputLoops {
 
         private static final RowAssembler MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, RowAssembler.class);
 
-        @SuppressWarnings("unchecked") // a function on rows, as WorkPlan gives it
+        @SuppressWarnings("unchecked") // a function on rows, supplied by WorkPlan
         private static final SerializableFunction<Object, Object> FUNCTION =
                 TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
 

@@ -77,7 +77,7 @@ public final class KeyNumbers {
         return bits > FEW_BITS ? bits + BITS_TO_GROW : Math.max(bits, Math.min(bits + BITS_TO_GROW, FEW_BITS - 1));
     }
 
-    /** Returns the number of low bits that tell the words of a column apart. */
+    /** Returns the number of low bits that distinguish the words of a column. */
     private static int bitsOf(Vector column, Class<?> type, int rows) {
         long all = type.isPrimitive()
                 ? column.isConstant() ? column.get(0) : union(column.words(rows), rows)

@@ -27,7 +27,7 @@ public record LateValues(
 
     private static final ClassScopedCache<Object> LOOPS = new ClassScopedCache<>();
 
-    /** Returns what identifies the code of these values in a {@link ClassScopedCache}. */
+    /** Returns the key that identifies the code of these values in a {@link ClassScopedCache}. */
     public List<Object> key() {
         return List.of(keyOf(value), keyOf(input), form, this);
     }

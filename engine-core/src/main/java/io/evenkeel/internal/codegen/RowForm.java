@@ -86,7 +86,7 @@ public sealed interface RowForm extends InputShape {
         return all;
     }
 
-    /** Returns the beans that it creates. Each evaluation creates new ones, so a change to one of them is not kept. */
+    /** Returns the beans that it creates. Each evaluation creates new ones, so a change to one of them is lost. */
     default Stream<RowForm> beans() {
         Stream<RowForm> inParts = parts().stream().flatMap(RowForm::beans);
         return this instanceof Struct && isBean() ? Stream.concat(Stream.of(this), inParts) : inParts;

@@ -108,7 +108,7 @@ public record RowWork(
         }
     }
 
-    /** How an input is stored. */
+    /** The storage type of an input. */
     public enum Kind {
         /** As a long; other values are stored as objects. */
         LONG,
@@ -138,9 +138,9 @@ public record RowWork(
         }
 
         /**
-         * Returns what it reads of a row.
+         * Returns the parts of a row that it reads.
          *
-         * @param values what the value function reads
+         * @param values the parts that the value function reads
          */
         Reads reads(ComponentReads reads, Reads values) {
             if (function == null) {

@@ -60,7 +60,7 @@ public abstract class WorkLoops {
      * The template of which each loop class is a copy. Each function has a field, since list elements are not
      * constants.
      */
-    @SuppressWarnings("NullAway") // rows may be null; functions are not, where there are so many
+    @SuppressWarnings("NullAway") // rows may be null; functions within the count are not
     static final class Template extends WorkLoops {
 
         @SuppressWarnings("unchecked") // as it was given

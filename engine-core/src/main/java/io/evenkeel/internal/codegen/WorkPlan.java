@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link RowWork} is evaluated on rows of one form. Plain columns are copied, and a generated loop calls the
- * remaining functions. Immutable.
+ * The plan for evaluating a {@link RowWork} on rows of one form. Plain columns are copied, and a generated loop calls
+ * the remaining functions. Immutable.
  *
  * @param loops null if no function has to be called
  * @param further the inputs that this loop cannot hold

@@ -3,7 +3,10 @@ package io.evenkeel.internal.hash;
 import io.evenkeel.internal.codec.RowType;
 import java.util.Locale;
 
-/** How a {@link GroupByHash} compares keys. The kinds are ordered from the most specific to the most general. */
+/**
+ * The key comparison strategy of a {@link GroupByHash}. The kinds are ordered from the most specific to the most
+ * general.
+ */
 public enum KeyKind {
     /** Keys are equal exactly if their encodings are: integers, strings, dates, enums and records of these. */
     BINARY,

@@ -376,7 +376,7 @@ public final class Batch {
         return bytes;
     }
 
-    /** Gives equal values one entry, unless the first rows show that a value has fewer than four rows. */
+    /** Merges equal values into one entry, unless the first rows show that a value has fewer than four rows. */
     private void deduplicate(Vector column, Codec<Object> codec) {
         DistinctValues distinct = new DistinctValues(codec);
         if (size > MAX_ROWS && column.dictionary().size() <= size + 1) {
@@ -423,7 +423,7 @@ public final class Batch {
         }
     }
 
-    /** How many of these rows may be worked on at a time. */
+    /** Returns the maximum number of these rows to process at a time. */
     public int rowsAtATime() {
         long longest = 1;
         for (Leaf leaf : leaves) {

@@ -12,18 +12,18 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values behind the ids in a {@link Vector}. An entry is stored as bytes, and is hashed, compared and shuffled in that
- * form: a string as {@linkplain Utf8Strings UTF-8}, and any other value in the encoding of the dictionary's codec.
- * Its Java object is created when a user function asks for it. Id 0
- * is null.
+ * The values of the ids in a {@link Vector}. An entry is stored as bytes, and is hashed, compared and shuffled in that
+ * form: a string as {@linkplain Utf8Strings UTF-8}, and any other value in the encoding of the dictionary's codec. Its
+ * Java object is created when a user function asks for it. Id 0 is null.
  *
- * <p>A dictionary only grows, so an id stays valid for whoever holds the dictionary. Equal ids are equal values, but
+ * <p>A dictionary only grows, so an id stays valid for any holder of the dictionary. Equal ids are equal values, but
  * equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em> dictionary has about one
  * entry per row: it is just bytes with offsets, and remembers neither objects nor hashes.
  *
  * <p>A value that the codec does not cover is stored as its object. Such a dictionary is no longer {@linkplain
- * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes them. So is
- * one of a scan's lists, which are offsets into child vectors. It is valid as long as its batch, and confined to one thread.
+ * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes
+ * them. So is one of a scan's lists, which are offsets into child vectors. It is valid as long as its batch, and
+ * confined to one thread.
  *
  * <p>The class is long because every way to add or read an entry works on its arrays directly, once per row.
  *
@@ -177,7 +177,7 @@ public final class Dictionary {
         return endEntry(end);
     }
 
-    /** Adds the value at which a reader of encoded rows stands, and returns its id. */
+    /** Adds the next value of a reader of encoded rows, and returns its id. */
     int addFromRow(ByteReader in) {
         if (isText) {
             seekEnd();

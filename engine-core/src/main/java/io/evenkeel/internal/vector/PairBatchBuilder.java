@@ -13,7 +13,7 @@ public final class PairBatchBuilder {
     private final BatchBuilder values;
     private @Nullable RowType rowType;
 
-    /** Takes over two empty builders. */
+    /** Takes ownership of two empty builders. */
     public PairBatchBuilder(BatchBuilder keys, BatchBuilder values) {
         this.keys = keys;
         this.values = values;

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * true, or an id in the vector's {@link Dictionary}. It is 0 where a row has no value. Because there is one
  * representation, each loop over vectors is compiled once for all column types.
  *
- * <p>A <em>constant</em> vector stores one word for all rows. A <em>lazy</em> vector is filled when it is first read, so a
- * column that nobody reads is never decoded. The owner knows the number of rows, and reuses the vector for its next
- * batch. Confined to the task's thread.
+ * <p>A <em>constant</em> vector stores one word for all rows. A <em>lazy</em> vector is filled when it is first read,
+ * so an unused column is never decoded. The owner knows the number of rows, and reuses the vector for its next batch.
+ * Confined to the task's thread.
  */
 public final class Vector {
 
@@ -95,7 +95,7 @@ public final class Vector {
         }
     }
 
-    /** Gives all rows this word. */
+    /** Sets all rows to this word. */
     public void fill(long word) {
         words[0] = word;
         mask = 0;
@@ -186,7 +186,7 @@ public final class Vector {
         spare = null;
     }
 
-    /** Takes over a dictionary, which counts towards the size of the vector. */
+    /** Takes ownership of a dictionary, which counts towards the size of the vector. */
     void own(Dictionary values) {
         dictionary = values;
         ownsDictionary = true;
@@ -203,7 +203,7 @@ public final class Vector {
         copyValues(before, 0, rows);
     }
 
-    /** Gives each of the first rows a dictionary entry of its own. {@link #append} may have merged equal ones. */
+    /** Assigns a separate dictionary entry to each of the first rows. {@link #append} may have merged equal ones. */
     void separateEntries(int rows) {
         Dictionary shared = dictionary();
         Dictionary separate = Dictionary.flat(shared.codec(), rows, shared.length());

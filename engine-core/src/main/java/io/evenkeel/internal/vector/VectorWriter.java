@@ -32,7 +32,7 @@ public final class VectorWriter {
 
     private static final int MAX_DICTIONARY_BYTES = 1 << 28;
 
-    /** How the vectors are used. */
+    /** The usage of the vectors. */
     public enum Usage {
         /** Read once, from a source in which values may repeat. */
         SCAN,
@@ -205,7 +205,7 @@ public final class VectorWriter {
         return 2 * size > rows && !(usage == Usage.CACHE && size <= affordable);
     }
 
-    /** Gives each batch after the current one a flat dictionary, because looking values up does not pay. */
+    /** Uses a flat dictionary for each batch after the current one, because lookups do not pay off. */
     public void expectDistinct() {
         expectsDistinct = true;
     }

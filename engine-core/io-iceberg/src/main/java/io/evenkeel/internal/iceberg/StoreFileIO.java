@@ -16,7 +16,7 @@ import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.PositionOutputStream;
 import org.apache.iceberg.io.SeekableInputStream;
 
-/** Gives the Iceberg library access to files through the engine's stores. Thread-safe. */
+/** Provides file access to the Iceberg library through the engine's stores. Thread-safe. */
 public final class StoreFileIO implements FileIO {
 
     private volatile Map<String, String> properties = Map.of();

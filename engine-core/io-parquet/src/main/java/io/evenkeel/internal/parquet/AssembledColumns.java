@@ -35,7 +35,7 @@ final class AssembledColumns implements Closeable {
         this.components = components;
     }
 
-    /** Returns whether one of the components that it reads meets a condition. */
+    /** Returns whether one of the components that it reads satisfies a predicate. */
     boolean hasAny(IntPredicate condition) {
         for (int component : components) {
             if (condition.test(component)) {

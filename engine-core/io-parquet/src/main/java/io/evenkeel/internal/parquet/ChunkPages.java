@@ -106,7 +106,7 @@ final class ChunkPages {
                 return header;
             } catch (PageBytes.EndedException e) {
                 long more = Math.max(1, Math.min(read.remaining(), end - position));
-                require(Math.toIntExact(read.remaining() + more)); // nothing says how long a header is
+                require(Math.toIntExact(read.remaining() + more)); // the length of a header is not stored
             }
         }
     }

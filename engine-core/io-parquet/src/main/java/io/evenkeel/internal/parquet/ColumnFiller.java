@@ -160,7 +160,7 @@ final class ColumnFiller {
         }
     }
 
-    /** Decodes all rows to their place in the vector, and then keeps the wanted ones. */
+    /** Decodes all rows to their positions in the vector, and then keeps the wanted ones. */
     private int copy(ComponentWriter into, int rows, int present, int wanted) {
         long[] words = into.numbers(at, rows);
         NumberRuns ids = ids();

@@ -55,7 +55,7 @@ final class ConstructedRows implements RowCursor {
         while (batch.size() == 0) {
             context.checkCancelled();
             boolean hasMore = columns.advance();
-            // The caller counts the rows that it gets; these are the ones that a condition rejected.
+            // The caller counts the rows that it gets; these are the ones that a predicate rejected.
             context.counters().addRead(columns.takeRowsRead() - batch.size(), 0);
             if (!hasMore) {
                 return false;

@@ -8,7 +8,7 @@ import java.io.Serializable;
 import java.util.Set;
 
 /**
- * How rows are written to the data files of a table. Immutable.
+ * The settings for writing rows to the data files of a table. Immutable.
  *
  * @param leftOut the ids of the columns that files do not store
  * @param targetBytes the size at which a task starts another file

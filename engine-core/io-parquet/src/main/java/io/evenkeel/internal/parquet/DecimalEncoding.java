@@ -22,7 +22,9 @@ final class DecimalEncoding {
     private final ValueEncoder encoder;
     private long lastScale = Long.MAX_VALUE;
 
-    /** @param scales is told the scale of each value that has another one than the value before it */
+    /**
+     * @param scales receives the scale of each value whose scale differs from that of the previous value
+     */
     DecimalEncoding(int precision, int scale, IntConsumer scales) {
         this.precision = precision;
         this.scale = scale;

@@ -76,7 +76,7 @@ final class FlatFooter {
         try {
             return Optional.of(footer(file, struct(file, in)));
         } catch (IOException | RuntimeException e) {
-            return Optional.empty(); // the library reads it, or says why it can't
+            return Optional.empty(); // the library reads it, or reports why it can't
         }
     }
 

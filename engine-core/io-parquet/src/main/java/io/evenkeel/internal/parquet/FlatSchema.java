@@ -145,7 +145,7 @@ final class FlatSchema {
                 : LogicalTypeAnnotation.fromOriginalType(OriginalType.valueOf(String.valueOf(old)), null);
     }
 
-    @SuppressWarnings("deprecation") // the old meanings say less: they don't tell times with a zone from others
+    @SuppressWarnings("deprecation") // legacy annotations don't distinguish times with a zone
     private static boolean agree(LogicalTypeAnnotation meaning, LogicalTypeAnnotation old) {
         return old instanceof DecimalLogicalTypeAnnotation
                 ? old.equals(meaning)

@@ -67,7 +67,7 @@ public record Footer(
         try (SeekableInputStream in = new PieceInput(file).newStream()) {
             return read(file, in);
         } catch (IOException e) {
-            return withBounds(file); // which says why it can't be read
+            return withBounds(file); // which reports why it can't be read
         }
     }
 

@@ -223,7 +223,7 @@ final class GroupColumns implements Closeable {
         return isCheap ? rows - next + later : -1;
     }
 
-    /** Removes up to so many of the next rows; null at the end. */
+    /** Removes and returns up to {@code count} of the next rows; null at the end. */
     @Nullable
     RowRange detach(long count) {
         while (next == rows) {

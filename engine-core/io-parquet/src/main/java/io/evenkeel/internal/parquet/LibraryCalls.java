@@ -11,7 +11,7 @@ public interface LibraryCalls<T> {
 
     T run() throws IOException;
 
-    /** Runs calls, and gives their failures a code and the table's name. */
+    /** Runs calls, and adds an error code and the table's name to their failures. */
     static <T> T translated(String table, ErrorCode code, LibraryCalls<T> calls) {
         try {
             return calls.run();

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a list, by the rules of Parquet's {@code LogicalTypes.md}: a group with a repeated group of one column, which
- * is the element; or as older writers had it a group with the repeated element itself. Immutable.
+ * is the element; or, from older writers, a group with the repeated element itself. Immutable.
  *
- * @param isWrapped whether a group stands around each element
+ * @param isWrapped whether each element is wrapped in a group
  */
 record ListReading(GroupType projection, ColumnReading element, boolean isWrapped) implements ColumnReading {
 

@@ -99,7 +99,9 @@ final class ListSlots {
         return next < end;
     }
 
-    /** Returns the definition level of the first slot of a row that was read, which tells whether its list is null. */
+    /**
+     * Returns the definition level of the first slot of a row that was read, which indicates whether its list is null.
+     */
     int level(int index) {
         return firstLevels[index];
     }

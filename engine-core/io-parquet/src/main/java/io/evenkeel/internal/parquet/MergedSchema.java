@@ -19,7 +19,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotat
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files of an evolved table must agree on, beyond the declared classes, so that equal values are
+ * The types that the files of an evolved table must agree on, beyond the declared classes, so that equal values are
  * {@code equals} whichever file they come from. Columns are identified by their {@link ColumnVisitor} paths. Immutable.
  *
  * @param classes the common class of numbers that are read in their natural type

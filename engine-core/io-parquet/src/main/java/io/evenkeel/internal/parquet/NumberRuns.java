@@ -71,8 +71,8 @@ final class NumberRuns {
     }
 
     /**
-     * Decodes ids and stores the entries that they stand for, in one pass. It stops before the first id that is not below {@code
-     * bound}, and returns the number of entries stored.
+     * Decodes ids and stores their entries, in one pass. It stops before the first id that is not below {@code bound},
+     * and returns the number of entries stored.
      */
     int lookUp(long[] entries, int bound, long[] into, int at, int count) {
         int next = at;

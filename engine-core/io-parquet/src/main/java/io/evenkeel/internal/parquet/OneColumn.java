@@ -82,12 +82,12 @@ final class OneColumn extends RecordMaterializer<Object> {
 
         @Override
         public void start() {
-            // What is in it tells itself.
+            // The nested converters report the values.
         }
 
         @Override
         public void end() {
-            // What is in it tells itself.
+            // The nested converters report the values.
         }
     }
 }

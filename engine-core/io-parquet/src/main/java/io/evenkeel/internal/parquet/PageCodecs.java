@@ -90,7 +90,7 @@ final class PageCodecs implements CompressionCodecFactory {
             CompressionCodecName name, byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
             throws IOException {
         if (plainBytes == 0 && packedBytes == 0) {
-            return; // Where all values are null, some writers pack nothing at all.
+            return; // If all values are null, some writers emit no compressed data at all.
         }
         int length;
         try {

@@ -42,7 +42,7 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
     /** The batch of {@link ConstructedRows}; null if the rows have column batches, or are no records. */
     private final @Nullable ScanBatch values;
 
-    /** The place of each row in the batch, if a predicate leaves gaps between them; otherwise null. */
+    /** The position of each row in the batch, if a predicate leaves gaps between them; otherwise null. */
     private final long @Nullable [] places;
 
     private int sinceCheck;
@@ -60,7 +60,7 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
         this(shape, parts.iterator(), parts.stream().mapToLong(RowGroups::rows).sum() >= MANY_ROWS, true, context);
     }
 
-    /** Reads parts that are found on demand. If their rows were not counted in advance, they have no places. */
+    /** Reads parts that are found on demand. If their rows were not counted in advance, they have no positions. */
     ParquetRecords(
             RowShape<R> shape, Iterator<RowGroups> parts, boolean isLarge, boolean hasPlaces, TaskContext context) {
         this.shape = shape;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a data file with their positions in it. Confined to one thread; whoever opens it closes it. */
+/** The rows of a data file with their positions in it. Confined to one thread; the caller that opens it closes it. */
 public interface PositionedRows extends Closeable {
 
     /** Returns the values of the next row that is neither deleted nor filtered out, or null at the end. */

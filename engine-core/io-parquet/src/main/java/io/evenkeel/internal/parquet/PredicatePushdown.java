@@ -119,11 +119,11 @@ public abstract class PredicatePushdown<E> {
                     ? Optional.of(TableValues.stored(type, constant))
                     : Optional.empty();
         } catch (ArithmeticException e) {
-            return Optional.empty(); // it lies between or outside the column's values
+            return Optional.empty(); // it is between or outside the column's values
         }
     }
 
-    /** Libraries tell zero from negative zero, and some order UUIDs as signed numbers. */
+    /** Libraries distinguish zero from negative zero, and some order UUIDs as signed numbers. */
     private static boolean hasSameOrder(Kind kind, Object constant, Class<?> readAs) {
         return switch (kind) {
             case BYTE, SHORT, INT, LONG, DECIMAL ->

@@ -63,7 +63,7 @@ final class RecordReading implements GroupReading.Maker {
             if (places[columns.size()] < 0) {
                 BadValueException missing = new BadValueException(
                         place, "it has " + RecordColumns.of(type).missing(columns.size(), all));
-                // A nested group needs one stored column, which tells whether the group is null.
+                // A nested group needs one stored column, which indicates whether the group is null.
                 if (component.type().javaClass().isPrimitive()
                         || (!place.isEmpty() && Arrays.stream(places).allMatch(at -> at < 0))) {
                     throw missing;

@@ -185,7 +185,7 @@ final class ScanStatistics {
         Class<?> type = column.property().type().javaClass();
         Optional<LogicalType> logical = LogicalType.of(type);
         if (logical.isPresent()) {
-            // Unlike the general decoding, this refuses the dates that a legacy calendar moves.
+            // Unlike the general decoding, this rejects the dates that a legacy calendar moves.
             long[] first = new long[1];
             long[] second = new long[1];
             WordParser words = reading.words();

@@ -4,7 +4,7 @@ import io.evenkeel.internal.storage.store.RangedFile;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A buffered stream over a file in any store. Confined to one thread; whoever opens it closes it. */
+/** A buffered stream over a file in any store. Confined to one thread; the caller that opens it closes it. */
 public final class SeekableFile extends InputStream {
 
     private static final int BUFFER_BYTES = 1 << 16;

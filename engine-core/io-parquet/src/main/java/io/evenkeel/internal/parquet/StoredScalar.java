@@ -207,7 +207,9 @@ record StoredScalar(
         return decimals(type.precision(), type.scale(), scales::add);
     }
 
-    /** @param scales is told the scales of the values */
+    /**
+     * @param scales receives the scales of the values
+     */
     private static StoredScalar decimals(int precision, int scale, IntConsumer scales) {
         DecimalEncoding decimals = new DecimalEncoding(precision, scale, scales);
         PrimitiveTypeName physical = decimals.physical();

@@ -175,7 +175,7 @@ final class TableBinding {
         return group(stored, columns, row -> GroupReading.map(names, row), place);
     }
 
-    /** A nested group needs one stored column, which tells whether the group is null. */
+    /** A nested group needs one stored column, which indicates whether the group is null. */
     private static GroupReading group(
             GroupType stored, List<ColumnReading> columns, GroupReading.Maker maker, String place) {
         if (place.isEmpty() || !columns.stream().allMatch(FixedReading.class::isInstance)) {

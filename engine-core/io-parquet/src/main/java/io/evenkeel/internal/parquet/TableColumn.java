@@ -14,7 +14,7 @@ public final class TableColumn {
 
     private TableColumn() {}
 
-    /** Gives the values of a column, or of a dotted path, and closes the snapshot. */
+    /** Emits the values of a column, or of a dotted path, and closes the snapshot. */
     public static void read(TableSnapshot table, String column, ColumnSink values) {
         try (table) {
             ColumnPath path = ColumnPath.of(column, table.schema().row().names(), table.describe());

@@ -31,7 +31,7 @@ public record TableFile(
         /**
          * Sets the positions of the deleted rows of a file's range. Called in a task.
          *
-         * @param cache what the task keeps from one file to the next
+         * @param cache the task's state, shared between files
          */
         void mark(TableFile file, BitSet deleted, Map<Object, Object> cache) throws IOException;
     }
@@ -61,7 +61,7 @@ public record TableFile(
         return new TableFile(location, start, end, size, constants, null, matchesAll);
     }
 
-    /** Splits the range into equal parts of at most so many bytes. */
+    /** Splits the range into equal parts of at most {@code maxBytes}. */
     List<TableFile> split(long maxBytes) {
         long count = (end - start + maxBytes - 1) / maxBytes;
         if (count <= 1) {

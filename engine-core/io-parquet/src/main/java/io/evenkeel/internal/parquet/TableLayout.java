@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a table assigns rows to partitions and directories. Serialized with the tasks; thread-safe. */
+/** A table's assignment of rows to partitions and directories. Serialized with the tasks; thread-safe. */
 public interface TableLayout extends Serializable {
 
     /** Returns the ids of the columns that the partition is derived from; empty for an unpartitioned table. */

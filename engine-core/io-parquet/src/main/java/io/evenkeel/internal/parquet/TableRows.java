@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows and columns of a table are read, and as what. Immutable.
+ * The rows and columns of a table to read, and their representation. Immutable.
  *
  * @param rowClass null for lists and maps
  * @param columns the columns of lists and maps

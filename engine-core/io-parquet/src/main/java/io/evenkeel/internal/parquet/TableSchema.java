@@ -37,7 +37,7 @@ public record TableSchema(TableType.Struct row, boolean matchesById, boolean all
                 "the table has no column '" + name + "'; its columns are " + RecordColumns.shown(row.names()));
     }
 
-    /** Returns the column that a name stands for, which may be that of a property of a row class. */
+    /** Returns the column that a name refers to. The name may be that of a property of a row class. */
     public TableField column(String name, RowClass rows) {
         try {
             return column(RecordColumns.of(rows).resolve(name, row.names()).orElse(name));

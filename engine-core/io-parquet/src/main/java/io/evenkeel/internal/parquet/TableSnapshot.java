@@ -2,7 +2,10 @@ package io.evenkeel.internal.parquet;
 
 import java.util.List;
 
-/** One version of a table, as the library of its format has it. Confined to one thread; whoever opens it closes it. */
+/**
+ * One version of a table, as its format's library represents it. Confined to one thread; the caller that opens it
+ * closes it.
+ */
 public interface TableSnapshot extends AutoCloseable {
 
     /** Returns the format and name of the table, for plans and messages. */

@@ -100,8 +100,8 @@ final class TableSource<R> implements FileSource<R> {
     }
 
     /**
-     * Two versions may have the same commit time, and even the same files if they differ in deleted rows. Iceberg changes
-     * a schema without a new snapshot, so a name may stand for another column in the same version.
+     * Two versions may have the same commit time, and even the same files if they differ in deleted rows. Iceberg
+     * changes a schema without a new snapshot, so a name may refer to another column in the same version.
      */
     @Override
     public List<String> selectedParts() {

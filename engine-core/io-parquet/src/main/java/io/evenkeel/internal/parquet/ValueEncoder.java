@@ -64,7 +64,7 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
     /** Returns the number of dictionary entries. */
     abstract int entries();
 
-    /** Gives each value of the open page a dictionary entry. */
+    /** Assigns a dictionary entry to each value of the open page. */
     abstract void completeDictionary();
 
     /** Frees the memory for looking up values, which the rest of the chunk does not need. */

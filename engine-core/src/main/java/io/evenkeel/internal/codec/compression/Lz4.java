@@ -5,10 +5,11 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /**
- * The fastest lz4 that this JVM has without a warning: native code where that is welcome, else plain Java, which compresses half as
- * fast and decompresses a third as fast. The library is loaded by the first call: that takes longer than a small job.
+ * The fastest lz4 implementation that this JVM loads without a warning: native code where it is allowed, otherwise pure
+ * Java, which compresses half as fast and decompresses a third as fast. The first call loads the library, which takes
+ * longer than a small job.
  *
- * <p>Thread-safe: so are the library's objects.
+ * <p>Thread-safe, as are the library's objects.
  */
 public final class Lz4 {
 
@@ -32,7 +33,7 @@ public final class Lz4 {
         return LIBRARY.fastCompressor();
     }
 
-    /** One that checks every bound. */
+    /** Returns a decompressor that checks all bounds. */
     public static LZ4SafeDecompressor decompressor() {
         return LIBRARY.safeDecompressor();
     }

@@ -3,12 +3,12 @@ package io.evenkeel.internal.codec.compression;
 /** Whether this JVM loads native code without a warning. */
 public final class NativeCode {
 
-    /** From this version on the JVM warns of libraries that nobody allowed (JEP 472). */
+    /** The first JDK version that warns about native libraries that were not explicitly enabled (JEP 472). */
     private static final int FIRST_THAT_WARNS = 24;
 
     private NativeCode() {}
 
-    /** False from JDK 24 on, unless the program was started with {@code --enable-native-access=ALL-UNNAMED}. */
+    /** Returns false from JDK 24 on, unless the program was started with {@code --enable-native-access=ALL-UNNAMED}. */
     public static boolean isWelcome() {
         if (Runtime.version().feature() < FIRST_THAT_WARNS) {
             return true;

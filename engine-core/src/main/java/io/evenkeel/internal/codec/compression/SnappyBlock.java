@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
  * not run on JDK 17.
  *
  * <pre>
- * block:    plain length (7 bits a byte, the lowest first), element ...
- * element:  tag, whose lowest 2 bits say what follows:
- *   0       a literal of 1 + (tag >> 2) bytes; from 60 on the length less 1 stands in the next 1 to 4 bytes
+ * block:    uncompressed length (7 bits per byte, the lowest first), element ...
+ * element:  tag, whose lowest 2 bits give the element type:
+ *   0       a literal of 1 + (tag >> 2) bytes; from 60 on the length minus 1 is in the next 1 to 4 bytes
  *   1       a copy of 4 + (tag >> 2 & 7) bytes from (tag >> 5) << 8 | next byte before here
- *   2, 3    a copy of 1 + (tag >> 2) bytes from as far before as the next 2 or 4 bytes say
+ *   2, 3    a copy of 1 + (tag >> 2) bytes from the backward offset in the next 2 or 4 bytes
  * </pre>
  */
 public final class SnappyBlock {
@@ -39,7 +39,7 @@ public final class SnappyBlock {
             .map(tag -> (tag & 3) == 1 ? (4 + (tag >>> 2 & 7)) | (tag >>> 5) << 16 : 1 + (tag >>> 2))
             .toArray();
 
-    /** What three bytes can stand for, and a little more. */
+    /** The maximum expansion per compressed byte: that of a three-byte copy, rounded up. */
     private static final long MOST_PER_BYTE = 22;
 
     private SnappyBlock() {}

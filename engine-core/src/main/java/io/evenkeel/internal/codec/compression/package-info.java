@@ -1,4 +1,4 @@
-/** Libraries that compress, as they are loaded for this JVM. */
+/** Compression libraries, and how they are loaded in this JVM. */
 @NullMarked
 package io.evenkeel.internal.codec.compression;
 

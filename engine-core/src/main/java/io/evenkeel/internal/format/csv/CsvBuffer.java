@@ -27,7 +27,7 @@ final class CsvBuffer implements AutoCloseable {
     private long offset;
 
     /**
-     * Takes over the input.
+     * Takes ownership of the input.
      *
      * @param offset of the first byte of the input in its file
      * @param tooLong creates the error for a row above {@code maxRowBytes}

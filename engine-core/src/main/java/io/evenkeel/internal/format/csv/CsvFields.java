@@ -24,7 +24,7 @@ final class CsvFields {
     /** In quotes, which are excluded. */
     static final byte QUOTED = 1;
 
-    /** The same with doubled quotes in it. */
+    /** A quoted field that contains doubled quotes. */
     static final byte DOUBLED = 2;
 
     /** In quotes, with escape characters. */

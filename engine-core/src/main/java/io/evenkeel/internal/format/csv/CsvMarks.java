@@ -15,7 +15,7 @@ import java.io.Serializable;
 record CsvMarks(char separator, char quote, char escape, boolean escapesPlain, boolean hasBlanks, char comment)
         implements Serializable {
 
-    /** In place of a quote, escape or comment character. */
+    /** Marks the absence of a quote, escape or comment character. */
     static final char NONE = 0;
 
     CsvMarks withSeparator(char changed) {

@@ -149,7 +149,7 @@ final class CsvParser implements AutoCloseable {
         }
     }
 
-    /** Skips so many bytes and lines, which were read before. */
+    /** Skips the given number of bytes and lines, which were read before. */
     void skip(long count, long lines) throws IOException {
         long left = count;
         while (left > 0 && byteAt(0) != END) {
@@ -246,7 +246,8 @@ final class CsvParser implements AutoCloseable {
     }
 
     /**
-     * Removes about so many rows, and returns a parser of a copy of their bytes; null at the end, or before a comment.
+     * Removes about {@code count} rows, and returns a parser of a copy of their bytes; null at the end, or before a
+     * comment.
      *
      * @param plain finds the ends of most rows quickly; null if it cannot
      */

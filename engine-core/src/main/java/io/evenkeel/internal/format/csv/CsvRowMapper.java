@@ -58,7 +58,9 @@ public sealed interface CsvRowMapper<R> extends Serializable
          */
         abstract @Nullable R make(CsvParser parser) throws BadFieldException;
 
-        /** Checks the numbers and dates of a row that is not wanted, whose notation may contradict that of wanted rows. */
+        /**
+         * Checks the numbers and dates of a filtered-out row, whose notation may contradict that of the selected rows.
+         */
         abstract void checkSkipped(CsvParser parser);
 
         /** Returns the notation of a column's numbers and dates, by its index. */

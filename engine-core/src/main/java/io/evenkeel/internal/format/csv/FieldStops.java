@@ -59,7 +59,7 @@ final class FieldStops {
         this.places = new int[1 + most + 2 * BLOCK];
     }
 
-    /** Finds so many stops, or a few more, from the start of a row on. */
+    /** Finds {@code wanted} stops, or a few more, from the start of a row on. */
     void find(byte[] bytes, int from, int limit, int wanted) {
         places[0] = from - 1;
         count = 0;

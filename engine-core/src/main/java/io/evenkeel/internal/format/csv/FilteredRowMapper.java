@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those rows of another mapper that satisfy a predicate. Immutable.
+ * The rows of another mapper that satisfy a predicate. Immutable.
  *
  * @param where on the columns of the files, and of their paths
  */
@@ -51,7 +51,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
                 .toList();
         // A predicate without columns, such as an empty in(), prunes no unpartitioned file.
         return fields.isEmpty() && !path.isEmpty()
-                ? rows // A file that is read has wanted rows only.
+                ? rows // All rows of a file that is read pass.
                 : new Filtered<>(
                         maker,
                         rows,

@@ -28,9 +28,9 @@ final class PlainRows {
     private int count;
 
     /**
-     * Rows of so many columns.
+     * Creates a finder for rows with the given number of columns.
      *
-     * @param quote a value below those of bytes where there is none; the same goes for the escape and comment characters
+     * @param quote a value below the byte range if there is none; likewise for the escape and comment characters
      */
     PlainRows(int columns, byte separator, int quote, int escape, int comment) {
         this.columns = columns;

@@ -18,7 +18,7 @@ final class WatchedEnd implements ByteFeed {
     private boolean isSeen;
 
     /**
-     * Takes over the bytes and closes them.
+     * Takes ownership of the bytes and closes them.
      *
      * @param lastBytes the maximum number to examine
      * @param look is called once, before the end is reported, and may throw

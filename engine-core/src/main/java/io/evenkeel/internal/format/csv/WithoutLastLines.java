@@ -23,7 +23,7 @@ final class WithoutLastLines implements ByteFeed {
     private int limit;
 
     /**
-     * Takes over the bytes and closes them.
+     * Takes ownership of the bytes and closes them.
      *
      * @param lines how many are skipped
      * @param lineByte the line terminator

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column, or a field nested in it, in rows whose structs are maps. Immutable.
  *
- * @param input what has the column, for messages
+ * @param input the input that has the column, for messages
  */
 public record ColumnPath(String column, List<String> fields, String input) {
 

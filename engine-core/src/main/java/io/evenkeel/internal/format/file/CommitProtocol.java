@@ -139,7 +139,7 @@ final class CommitProtocol {
         recover(CommitState.read(output));
     }
 
-    /** The same, starting from a listing that the caller has. */
+    /** Recovers from a listing that the caller already has. */
     void recover(CommitState state) throws IOException {
         if (!state.hasProposal()) {
             return;

@@ -17,7 +17,7 @@ public final class FileTree {
 
     private FileTree() {}
 
-    /** Does nothing if it is not there. Tolerates that others delete entries meanwhile, or add a few. */
+    /** Does nothing if it does not exist. Tolerates that others delete entries meanwhile, or add a few. */
     public static void delete(Path root) throws IOException {
         for (int pass = 1; ; pass++) {
             try {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 public sealed interface JobOutput permits OutputDirectory, StoreOutput {
 
     /**
-     * Makes a directory ready to be written to.
+     * Prepares a directory for writing.
      *
      * @param path where the output goes, on the local disk or in another store
      * @param overwrite whether an existing directory is replaced

@@ -33,7 +33,7 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
     }
 
     /**
-     * Moves the file of an accepted attempt to its place, or the attempt's whole directory if the task wrote partition
+     * Moves the file of an accepted attempt into place, or the attempt's whole directory if the task wrote partition
      * directories, which {@link OutputDirectory#commit} spreads. Does nothing if it is missing.
      */
     static void accept(Path output, String name, PendingFile pending) throws IOException {

@@ -50,7 +50,7 @@ public final class OutputDirectory implements JobOutput {
     }
 
     /**
-     * Makes the directory ready to be written to.
+     * Prepares the directory for writing.
      *
      * @param path where the output goes; parent directories are created
      * @param overwrite whether an existing directory is replaced

@@ -101,7 +101,7 @@ final class OutputPlace {
         }
     }
 
-    /** Returns nothing for files, links and paths that are gone. */
+    /** Returns empty for files, links and paths that are gone. */
     private static Optional<Object> directoryKey(Path path) {
         try {
             BasicFileAttributes attributes =

@@ -66,7 +66,7 @@ final class UnfinishedCommits {
         }
     }
 
-    /** The same, and then the commit of the directory itself. */
+    /** Completes the commits above a directory, and then that of the directory itself. */
     void completeAt(FilePath directory) throws IOException {
         if (!checked.add(directory)) {
             return;

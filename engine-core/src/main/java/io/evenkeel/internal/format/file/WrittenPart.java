@@ -67,7 +67,7 @@ public record WrittenPart(
         }
     }
 
-    /** Without what only the driver needs; ledgers of runs keep a hash of this text. */
+    /** Omits the fields that only the driver needs; run ledgers store a hash of this string. */
     @Override
     public String toString() {
         return "WrittenPart[partition=" + partition + ", fileName=" + fileName + ", records=" + records + ", bytes="

@@ -6,7 +6,7 @@ import java.sql.Types;
 import java.util.Set;
 
 /**
- * How the values of a column type become properties of rows. Only listed types are converted, so an unforeseen type is
+ * The conversion of a column type's values to row properties. Only listed types are converted, so an unforeseen type is
  * read as text or rejected. The string form of a driver's object is used only where a program declares a string: for
  * DuckDB's nested types, and in {@link ColumnReader#stringReaderFor}.
  */

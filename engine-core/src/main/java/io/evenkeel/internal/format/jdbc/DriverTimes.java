@@ -48,7 +48,10 @@ final class DriverTimes {
         return database;
     }
 
-    /** Asks for what reading needs, because some drivers can run no other statement while a result is open. */
+    /**
+     * Queries the settings that reading needs up front, because some drivers can run no other statement while a result
+     * is open.
+     */
     void prepareReading(Connection connection) throws SQLException {
         if (database.has(Trait.TIMESTAMP_IS_MOMENT)) {
             sessionZone = SessionZone.of(connection);

@@ -12,7 +12,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** One job that writes to a database, from before it to its end. Confined to the driver's thread that runs the job. */
+/**
+ * One job that writes to a database, from preparation to completion. Confined to the driver's thread that runs the job.
+ */
 public final class JdbcWrite {
 
     private static final int BATCH_ROWS = 1_000;
@@ -167,7 +169,7 @@ public final class JdbcWrite {
     }
 
     /**
-     * Returns what each task does with its rows.
+     * Returns the action that each task applies to its rows.
      *
      * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
      * @param check null if the ledger gets no checksums

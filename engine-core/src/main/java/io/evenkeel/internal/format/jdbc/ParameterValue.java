@@ -218,7 +218,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
 
     private Object number(Number value) {
         if (value instanceof Byte || value instanceof Short) {
-            return value.intValue(); // Not all drivers know the small ones.
+            return value.intValue(); // Not all drivers support the small types.
         }
         Number decimal = value instanceof BigInteger whole ? new BigDecimal(whole) : value;
         if (database == Database.DUCKDB

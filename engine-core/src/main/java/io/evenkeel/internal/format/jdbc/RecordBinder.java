@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the question marks of a statement to the components of records, in their order. Confined to the task's thread once it
- * is used; each task has its own.
+ * Sets the parameters of a statement to the components of records, in their order. Confined to the task's thread once
+ * it is used; each task has its own.
  */
 final class RecordBinder<T> implements SqlBinder<T> {
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 enum RunNote {
     /** It was begun. Always of the same value, so that only one of several programs that begin it can write its notes. */
     BEGUN(0),
-    /** How many partitions it has. */
+    /** The number of partitions of the run. */
     PARTITIONS(1),
-    /** A hash of how its rows are computed, and from what. */
+    /** A hash of the run's plan and inputs. */
     PLAN(2),
     /** A hash of the statement that writes them. */
     STATEMENT(3),

@@ -6,8 +6,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Values as they are: texts, booleans, whole numbers as {@code Long} or where they are too large {@code BigInteger}, other
- * numbers as {@code Double}, lists and maps. Stateless.
+ * Reads values in their natural types: strings, booleans, integers as {@code Long} or, if too large,
+ * {@code BigInteger}, other numbers as {@code Double}, lists and maps. Stateless.
  */
 final class AnyValue {
 
@@ -51,7 +51,7 @@ final class AnyValue {
         };
     }
 
-    /** A token that must be there; the parser itself refuses texts that end too early. */
+    /** Returns a token that must be present; the parser itself rejects truncated input. */
     static JsonToken whole(@Nullable JsonToken token) throws BadValueException {
         if (token == null) {
             throw new BadValueException("", "", "it ends too early");
@@ -59,12 +59,12 @@ final class AnyValue {
         return token;
     }
 
-    /** The place of a field in an object that stands at a place. */
+    /** Returns the dotted path of a field of the object at the given path. */
     static String below(String field, String name) {
         return field.isEmpty() ? name : field + "." + name;
     }
 
-    /** A value's beginning, for messages. */
+    /** Returns a prefix of a value, for messages. */
     static String shown(JsonParser json, JsonToken token) {
         return switch (token) {
             case START_OBJECT -> "{…";

@@ -4,7 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.BadRow;
 
-/** A value that is not of the wanted type; whoever knows file and place makes a bad row of it. */
+/** A value that is not of the expected type. The caller that knows the file and position converts it to a bad row. */
 public final class BadValueException extends Exception {
 
     private final String field;
@@ -12,8 +12,8 @@ public final class BadValueException extends Exception {
     private final boolean isContradiction;
 
     /**
-     * @param field where in the row it stands, such as {@code address.street}; empty for the row as a whole
-     * @param value its beginning
+     * @param field the path in the row, such as {@code address.street}; empty for the whole row
+     * @param value a prefix of the value
      */
     public BadValueException(String field, String value, String reason) {
         this(field, value, reason, false);
@@ -39,7 +39,7 @@ public final class BadValueException extends Exception {
         return row;
     }
 
-    /** Where in the row it stands. */
+    /** Returns the path of the value in the row. */
     public String field() {
         return field;
     }

@@ -34,7 +34,7 @@ final class DecimalMarks implements NumberStrings {
 
     private static final int SAMPLED_OBJECTS = 100;
 
-    /** What opening a file counts for. */
+    /** The cost of opening a file, in characters. */
     private static final int OPEN_CHARS = 1 << 16;
 
     /** Map keys are part of a field's path, so there may be any number of fields. */

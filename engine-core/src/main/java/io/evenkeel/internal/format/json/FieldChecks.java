@@ -22,8 +22,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Checks the columns of a condition against the fields of an input. JSON has no schema, so objects are read until each column
- * was seen: usually the first one, and all of them before an error. Confined to one thread.
+ * Checks the columns of a predicate against the fields of an input. JSON has no schema, so objects are read until each
+ * column was seen: usually the first one, and all of them before an error. Confined to one thread.
  */
 final class FieldChecks {
 

@@ -27,8 +27,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Converts the values that {@link PlainLines} found for one component, and writes them to its columns. Values that nobody reads are
- * still validated. Confined to one thread.
+ * Converts the values that {@link PlainLines} found for one component, and writes them to its columns. Values of unused
+ * columns are still validated. Confined to one thread.
  */
 final class FieldColumn {
     /** The number of list elements that are converted at a time. */
@@ -132,7 +132,10 @@ final class FieldColumn {
                 reader.spelling().isUsual(reader.plain()) ? Notation.ALL : Notation.WHOLE);
     }
 
-    /** Writes some rows of all columns from position {@code at} on. Returns the number of rows before the first refused one. */
+    /**
+     * Writes some rows of all columns from position {@code at} on. Returns the number of rows before the first rejected
+     * one.
+     */
     static int read(List<FieldColumn> columns, LinesAhead lines, int at, int count) {
         int valid = count;
         for (int i = 0; i < columns.size() && valid > 0; i++) {
@@ -221,7 +224,7 @@ final class FieldColumn {
             }
             return reader.ofText(text, source.field());
         } catch (BadValueException e) {
-            return ValueParser.REFUSED; // the line is read again, and that says why
+            return ValueParser.REFUSED; // the line is parsed again, which reports the reason
         }
     }
 
@@ -247,7 +250,7 @@ final class FieldColumn {
     /**
      * Writes the elements of some lists, whose syntax is valid, from a position on, and stores their ends.
      *
-     * @return the position of the first element that is refused, or the one after the last
+     * @return the position of the first element that is rejected, or the one after the last
      */
     private int readElements(FieldColumn lists, LinesAhead lines, int rows, int first) {
         byte[] bytes = lines.bytes();

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Where the values of one component, or the elements of its lists, lie in many lines. Confined to one thread. */
+/** The offsets of one component's values, or of its lists' elements, in a batch of lines. Confined to one thread. */
 final class FoundValues {
     private final Slices slices;
     private final boolean isScalar;
@@ -23,7 +23,7 @@ final class FoundValues {
                 : null;
     }
 
-    /** Makes the first values absent. */
+    /** Marks the first {@code most} values as absent. */
     void clear(LinesAhead lines, int most) {
         slices.lieIn(lines.bytes());
         Arrays.fill(slices.starts(), 0, most, lines.from());

@@ -22,7 +22,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** One field of the objects of a file, for tools that look at a file by itself. Confined to one call. */
+/** One field of the objects of a file, for tools that inspect a single file. Confined to one call. */
 public final class JsonColumn {
 
     private static final int MAX_NAMES = 1_000;
@@ -30,7 +30,7 @@ public final class JsonColumn {
     private final String file;
     private final List<String> path;
 
-    /** What the path of the file has for all of its objects; null if the column is one of their fields. */
+    /** The partition value from the file's path; null if the column is a field of the objects. */
     private final @Nullable PathColumn fixed;
 
     private final JsonFactory factory = JsonObjects.factory();
@@ -49,11 +49,12 @@ public final class JsonColumn {
     }
 
     /**
-     * Gives the field's texts in the order of the objects, null where one has none.
+     * Emits the field's values as strings in object order, and null for objects without it.
      *
-     * @param column its name, or the names on the way to a nested one with dots between them; null for a null for each object
-     * @return how many lines were left out that can't be read
-     * @throws MissingColumnException if no object has such a field, behind the last null; the message names those there are
+     * @param column its name, or the dotted path of a nested field; null to emit a null for each object
+     * @return the number of unreadable lines that were skipped
+     * @throws MissingColumnException after the last null, if no object has the field; the message lists the existing
+     *     fields
      */
     public static long read(
             DetectedText file, @Nullable String column, TextOptions options, BadRows badRows, ColumnSink values) {
@@ -107,7 +108,10 @@ public final class JsonColumn {
         }
     }
 
-    /** The value of the field as text, null if it is null or not there; the object was entered, and is read to its end. */
+    /**
+     * Returns the field's value as a string; null if it is null or absent. The parser is inside the object, and reads
+     * it to its end.
+     */
     private @Nullable String field(JsonParser json, int depth) {
         String value = null;
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {

@@ -25,8 +25,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of files with one on each line, or of documents; blank lines are left out. What is read is fixed when the source is
- * made, as for text. Immutable; the splits stay at the driver.
+ * The objects of JSON Lines files or JSON documents; blank lines are skipped. As for text, the input is fixed when the
+ * source is created. Immutable; the splits stay on the driver.
  */
 public final class JsonFileSource<R> implements FileSource<R> {
 
@@ -78,9 +78,9 @@ public final class JsonFileSource<R> implements FileSource<R> {
     }
 
     /**
-     * Objects as records of a class.
+     * Returns a source that reads objects as records of a class.
      *
-     * @param where which are wanted; empty for all
+     * @param where the predicate; empty for all rows
      * @throws EngineException naming the path, or the component that can't be read
      */
     public static <R> JsonFileSource<R> ofRecords(
@@ -88,7 +88,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         return ofRecords(input, options, TimeFormats.NONE, RowClass.of(type), where, badRows, true);
     }
 
-    /** The same with time formats, and a choice of whether rows that appear to be nested are rejected. */
+    /** Returns a source of records with time formats, which optionally rejects rows that appear to be nested. */
     public static <R> JsonFileSource<R> ofRecords(
             String input,
             TextOptions options,
@@ -109,13 +109,13 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 BUFFER_BYTES);
     }
 
-    /** Objects as maps. */
+    /** Returns a source that reads objects as maps. */
     public static JsonFileSource<Map<String, Object>> ofMaps(
             String input, TextOptions options, Optional<ConditionNode> where, BadRows badRows) {
         return new JsonFileSource<>(input, options, TimeFormats.NONE, null, where, badRows, false, BUFFER_BYTES);
     }
 
-    /** The same with a read buffer of another size. */
+    /** Returns a source with the given read buffer size. */
     static <R> JsonFileSource<R> of(
             String input, TextOptions options, Class<?> type, BadRows badRows, int bufferBytes) {
         return new JsonFileSource<>(
@@ -189,7 +189,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         return Objects.requireNonNull(selected, "only available on the driver");
     }
 
-    /** Earlier releases gave the first line after a cut to the later partition. */
+    /** Earlier releases assigned the first line after a split boundary to the later partition. */
     @Override
     public boolean hasStableSplits() {
         return !isPrunable

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows as JSON, one on each line, in UTF-8. Immutable.
+ * Writes rows as JSON Lines in UTF-8. Immutable.
  *
  * @param malformed what happens to surrogates that are not part of a pair
  * @param leftOut fields of the rows that are not written

@@ -20,7 +20,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 
-/** Reads texts that are a JSON object each as rows. Confined to one thread. */
+/** Parses strings that each hold one JSON object into rows. Confined to one thread. */
 public final class JsonObjects<R> {
 
     private static final int EXCERPT = 200;
@@ -31,13 +31,15 @@ public final class JsonObjects<R> {
     private final @Nullable LineFilter wanted;
     private final JsonFactory factory = factory();
 
-    /** @param wanted which rows are read; all without one */
+    /**
+     * @param wanted the row filter; null for all rows
+     */
     JsonObjects(RowReader reader, @Nullable LineFilter wanted) {
         this.reader = reader;
         this.wanted = wanted;
     }
 
-    /** What reads a text, whose length is bounded elsewhere. */
+    /** Returns the parser factory. The length of the input is limited elsewhere. */
     static JsonFactory factory() {
         return JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -49,14 +51,14 @@ public final class JsonObjects<R> {
                 .build();
     }
 
-    /** What is wrong with a text, without advice for programs that use the parser. */
+    /** Returns the reason for a parse error, without Jackson's advice to programmers. */
     static String reason(JacksonException e) {
         return "it is not valid JSON, "
                 + ADVICE.matcher(String.valueOf(e.getOriginalMessage())).replaceFirst("");
     }
 
     /**
-     * Rows of a class.
+     * Returns a parser for rows of a class.
      *
      * @param type a record class, or {@code Map}
      * @throws io.evenkeel.error.EngineException if it has a component that can't be read
@@ -79,7 +81,10 @@ public final class JsonObjects<R> {
         return batch;
     }
 
-    /** Returns what reads the wanted rows of the current file into that batch; empty if each must be tested as text. */
+    /**
+     * Returns the reader of the selected rows of the current file into that batch; empty if each must be tested as
+     * text.
+     */
     Optional<LineColumns> columns(ScanBatch into) {
         Optional<BatchPredicate> predicate = wanted == null ? Optional.empty() : wanted.onVectors(into.layout());
         if (wanted != null && predicate.isEmpty()) {
@@ -97,7 +102,7 @@ public final class JsonObjects<R> {
         }
     }
 
-    /** The row of a text; null for one that is not wanted. */
+    /** Returns the row of a string; null if it is filtered out. */
     @Nullable
     R read(String text) throws BadValueException {
         try (JsonParser json = factory.createParser(ObjectReadContext.empty(), text)) {
@@ -117,19 +122,19 @@ public final class JsonObjects<R> {
         }
     }
 
-    /** Reads an object that is not wanted, because its numbers and dates may contradict the notation of wanted ones. */
+    /** Reads a filtered-out object, because its numbers and dates may contradict the notation of selected ones. */
     private void checkSkipped(JsonParser json) throws BadValueException {
         try {
             reader.read(json, JsonToken.START_OBJECT, "");
         } catch (BadValueException e) {
-            // Only wanted rows are bad rows.
+            // Only rows that pass the filter count as bad rows.
             if (e.isContradiction()) {
                 throw e;
             }
         }
     }
 
-    /** The row of a text in UTF-8. */
+    /** Returns the row of a UTF-8 string. */
     public R read(byte[] text) throws BadValueException {
         try (JsonParser json = factory.createParser(ObjectReadContext.empty(), text)) {
             return read(json, json.nextToken(), text);
@@ -138,7 +143,7 @@ public final class JsonObjects<R> {
         }
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // the reader is of the type that this was made for; no object is null
+    @SuppressWarnings({"unchecked", "NullAway"}) // the reader has this instance's type; no object is null
     private R read(JsonParser json, @Nullable JsonToken first, Object text) throws BadValueException {
         if (first != JsonToken.START_OBJECT) {
             json.skipChildren(); // which reports a list that is not closed

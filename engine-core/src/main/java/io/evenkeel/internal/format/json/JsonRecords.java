@@ -22,15 +22,15 @@ final class JsonRecords<R> implements ScanRecords<R> {
     private final BadRows badRows;
     private final TaskContext context;
 
-    /** Rows that are read in columns; null where they go one by one. */
+    /** The rows that are read in batches; null if they are read one at a time. */
     private final @Nullable BatchedRows batches;
 
-    /** What reads them while a file is open, and which that is. */
+    /** The column reader of the open file, and the name of that file. */
     private @Nullable LineColumns plain;
 
     private @Nullable String file;
 
-    /** Whether the last line was a valid object, wanted or not. */
+    /** Whether the last line was a valid object, even if it was filtered out. */
     private boolean wasValid;
 
     JsonRecords(LinesOfSplit lines, JsonObjects<R> objects, BadRows badRows, TaskContext context) {
@@ -66,7 +66,7 @@ final class JsonRecords<R> implements ScanRecords<R> {
         return true;
     }
 
-    /** Reads as many rows as there is room for; false at the end. A line that is read alone opens files and fills the buffer. */
+    /** Fills the batch; returns false at the end. Reading a single line opens files and refills the buffer. */
     private boolean fill(ScanBatch rows) throws IOException {
         while (rows.room() > 0) {
             if (plain != null && lines.isBetweenLines() && plain.read(lines) > 0) {
@@ -88,7 +88,7 @@ final class JsonRecords<R> implements ScanRecords<R> {
         return true;
     }
 
-    /** The row of a line; null for a blank or a bad one, and for one that is read again in other parts. */
+    /** Returns the row of a line; null if the line is blank or bad, or is read again with other boundaries. */
     private @Nullable R row(String line) {
         wasValid = false;
         if (line.isBlank()) {

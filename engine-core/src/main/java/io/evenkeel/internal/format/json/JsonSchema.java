@@ -94,7 +94,7 @@ public final class JsonSchema {
         }
     }
 
-    /** What was seen at one path of the objects. */
+    /** The values observed at one path of the objects. */
     private final class Values {
 
         private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
@@ -181,7 +181,7 @@ public final class JsonSchema {
             return ColumnType.map(ColumnType.STRING, all.type());
         }
 
-        /** Adds what was seen at another path. */
+        /** Merges the values observed at another path. */
         private void addAll(Values other) {
             kinds.addAll(other.kinds);
             numbers.addAll(other.numbers);

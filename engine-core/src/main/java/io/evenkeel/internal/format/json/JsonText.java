@@ -6,12 +6,12 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Values of JSON as the fields of a table. Stateless. */
+/** Converts JSON values to table fields. Stateless. */
 public final class JsonText {
 
     private JsonText() {}
 
-    /** A text as it stands, anything else as JSON writes it. */
+    /** Returns a string unchanged, and any other value as JSON. */
     public static String of(Object value) {
         if (value instanceof String text) {
             return text;

@@ -7,18 +7,18 @@ import io.evenkeel.internal.format.text.LinesOfSplit;
 import java.util.List;
 
 /**
- * Puts the plain lines of one file into the columns of a batch, one column after the other. A line with a value that is refused is
- * left to {@link RecordReader}, which says why. Confined to one thread.
+ * Decodes the plain lines of one file into a batch, column by column. A line with a rejected value is left to
+ * {@link RecordReader}, which reports the reason. Confined to one thread.
  */
 final class LineColumns {
-    /** So many lines stay in the CPU cache. */
+    /** The number of lines that fit into the CPU cache. */
     private static final int MOST_LINES = 1 << 8;
 
     private final PlainLines found;
     private final ScanBatch into;
     private final List<FieldColumn> fields;
 
-    /** So many lines are looked for next: few where the work on many would be lost at the next unusual one. */
+    /** The number of lines to scan next; small if work on many would be wasted at the next unusual line. */
     private int reach = MOST_LINES;
 
     LineColumns(RecordReader record, ScanBatch into) {
@@ -27,7 +27,7 @@ final class LineColumns {
         this.fields = FieldColumn.of(record, found, into::column, "", null);
     }
 
-    /** Reads on, as far as lines are plain and there is room. Returns how many were read and stepped over. */
+    /** Reads lines while they are plain and the batch has room. Returns the number of lines consumed. */
     int read(LinesOfSplit lines) {
         LinesAhead ahead = lines.ahead(Slices.SLACK);
         int count = FieldColumn.read(fields, ahead, into.size(), found.find(ahead, Math.min(reach, into.room())));

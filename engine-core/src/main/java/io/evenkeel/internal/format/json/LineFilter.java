@@ -28,8 +28,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Tells which lines hold wanted rows, by the paths of their files and the fields that a condition names, before rows are made of
- * them. Confined to one thread.
+ * Evaluates a predicate on lines before they are converted to rows, using the file's path and the fields that the
+ * predicate references. Confined to one thread.
  */
 final class LineFilter {
 
@@ -41,12 +41,14 @@ final class LineFilter {
     private final NumberStrings numbers;
     private final Set<String> named;
 
-    /** How fields map to record components; null for maps. */
+    /** The mapping of fields to record components; null for maps. */
     private final @Nullable RecordColumns components;
 
     private final Map<String, Integer> componentCache = new HashMap<>();
 
-    /** The components that the condition names, and those of them that are parsed from the text of any JSON value. */
+    /**
+     * The components that the predicate references, and those of them that are parsed from the text of any JSON value.
+     */
     private final Set<Integer> namedComponents = new HashSet<>();
 
     private final Set<Integer> parsedComponents = new HashSet<>();
@@ -113,7 +115,7 @@ final class LineFilter {
         return component;
     }
 
-    /** Called before the first line of each file. The values of its path count more than those of its fields. */
+    /** Called before the first line of each file. Its partition values take precedence over fields. */
     void startFile(List<PathColumn> columns) {
         path.clear();
         columns.forEach(column -> path.put(column.name(), new Values.Stored(column)));
@@ -146,14 +148,14 @@ final class LineFilter {
         return VectorizedConditions.ofParsed(condition, columns, path);
     }
 
-    /** Whether lines must be looked at: else all of a file that is read are wanted. */
+    /** Returns whether lines must be tested; otherwise all lines of a file that is read pass. */
     boolean dependOnFields() {
         return !isDecidedByPath;
     }
 
     /**
-     * Whether the object that the parser stands at is wanted. A name stands for the field of that name, else for the one that its
-     * component is read from, else for null.
+     * Returns whether the parser's current object passes. A name resolves to the field of that name, else to the field
+     * that its component is read from, else to null.
      */
     boolean has(JsonParser json) throws BadValueException, RowPredicate.MismatchException {
         hasOtherNotation = false;
@@ -193,7 +195,10 @@ final class LineFilter {
         return isWanted;
     }
 
-    /** Whether the last object of {@link #has} may have a number with a decimal comma, or a date with dots and the month first. */
+    /**
+     * Returns whether the last object of {@link #has} may have a number with a decimal comma, or a date with dots and
+     * the month first.
+     */
     boolean sawOtherNotation() {
         return hasOtherNotation;
     }

@@ -10,8 +10,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamContext;
 
 /**
- * The fields of one object that have nearly the names of components. They count where no field of exactly that name follows,
- * so that what is wrong with them is kept until the object ends. Confined to one thread.
+ * The fields of one object whose names loosely match components. They are used only if no exact match follows, so their
+ * errors are deferred until the object ends. Confined to one thread.
  */
 final class NearFields {
 
@@ -26,7 +26,7 @@ final class NearFields {
         this.names = new Set[components];
     }
 
-    /** Reads the value that begins with a token, to its end, whether it is good or not. */
+    /** Reads the value that begins with a token, to its end, even if it is invalid. */
     void read(JsonParser json, JsonToken token, String name, int place, ValueReader reader, String field) {
         TokenStreamContext object =
                 token.isStructStart() ? json.streamReadContext().getParent() : json.streamReadContext();
@@ -51,7 +51,7 @@ final class NearFields {
         return names[place] != null;
     }
 
-    /** The value of a component that no field has exactly the name of. */
+    /** Returns the value of a component whose name no field matches exactly. */
     @Nullable
     Object value(int place, RecordColumns columns, String field) throws BadValueException {
         Set<String> known = names[place];

@@ -11,18 +11,21 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the values of components lie in many lines. It stops before the first line that needs a closer look: one with values that
- * are no {@link PlainValues}, or with two fields for a component. Used again for the next lines. Confined to one thread.
+ * Finds the offsets of component values in a batch of lines. It stops before the first line that needs the full parser:
+ * one with values that are not {@link PlainValues}, or with two fields for one component. Reused for each batch.
+ * Confined to one thread.
  */
 final class PlainLines {
 
-    /** Objects that are tables have new names on each line. */
+    /** Objects that are used as maps have new names on each line. */
     private static final int MOST_GAPS = 1_000;
 
-    /** In place of a component: the object has ended. */
+    /** The component index that marks the end of the object. */
     private static final int END = -2;
 
-    /** What stands before a value, such as {@code , "id":}, or behind the last. Most lines have those of the line before. */
+    /**
+     * The bytes before a value, such as {@code , "id":}, or after the last. Most lines repeat the previous line's gaps.
+     */
     private static final class Gap {
 
         private final int length;
@@ -30,7 +33,7 @@ final class PlainLines {
         private final long lastMask;
         private final int component;
 
-        /** What came behind its value last time. */
+        /** The gap that followed this one's value last time. */
         private @Nullable Gap next;
 
         Gap(byte[] bytes, int start, int length, int component) {
@@ -63,9 +66,9 @@ final class PlainLines {
     private final boolean isLine;
 
     /**
-     * Creates a finder for at most so many lines at a time, of one file.
+     * Creates a finder for at most {@code most} lines at a time, of one file.
      *
-     * @param columns returns the writer of a component, which tells whether it is split
+     * @param columns returns the writer of a component, which indicates whether it is split
      */
     PlainLines(RecordReader record, IntFunction<ComponentWriter> columns, int most, boolean isLine) {
         this.record = record;
@@ -75,7 +78,7 @@ final class PlainLines {
         Arrays.setAll(values, component -> new FoundValues(record.reader(component), columns.apply(component), most));
     }
 
-    /** Finds at most so many lines, and returns their number. */
+    /** Finds at most {@code most} lines, and returns their number. */
     int find(LinesAhead lines, int most) {
         clear(lines, most);
         starts[0] = lines.from();
@@ -150,7 +153,7 @@ final class PlainLines {
         return bytes[at] == '\n' ? at + 1 : PlainValues.UNUSUAL;
     }
 
-    /** Where a line begins, or the last one ends. */
+    /** Returns the start offset of a line, or the end of the last one. */
     int start(int row) {
         return starts[row];
     }

@@ -5,15 +5,15 @@ import io.evenkeel.internal.vector.Words;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds the ends of values that are JSON beyond doubt, in the bytes of a line that has its line feed. All else is left to the
- * parser, and so is what comes near one of its limits. Stateless.
+ * Finds the ends of values that are certainly valid JSON, in the bytes of a line that ends with a line feed. Everything
+ * else, including values near the parser's limits, is left to the parser. Stateless.
  */
 final class PlainValues {
 
-    /** In place of an end. */
+    /** Returned instead of an end offset for a value that is left to the parser. */
     static final int UNUSUAL = -1;
 
-    /** Of numbers and names. */
+    /** The maximum length of numbers and names. */
     static final int MOST_BYTES = 200;
 
     private static final int MOST_DEPTH = 16;
@@ -22,7 +22,7 @@ final class PlainValues {
 
     private PlainValues() {}
 
-    /** The end of a value without parts. */
+    /** Returns the end of a scalar value. */
     static int scalar(LinesAhead lines, int start) {
         byte[] bytes = lines.bytes();
         return switch (bytes[start]) {
@@ -34,7 +34,7 @@ final class PlainValues {
         };
     }
 
-    /** The end of any value that lies in so many others. */
+    /** Returns the end of a value of any type at the given nesting depth. */
     static int any(LinesAhead lines, int start, int depth) {
         byte[] bytes = lines.bytes();
         boolean isObject = bytes[start] == '{';
@@ -61,7 +61,7 @@ final class PlainValues {
         return UNUSUAL;
     }
 
-    /** The place behind a name and its colon. */
+    /** Returns the offset after a name and its colon. */
     static int behindName(LinesAhead lines, int start) {
         byte[] bytes = lines.bytes();
         int end = bytes[start] == '"' ? string(lines, start) : UNUSUAL;
@@ -102,7 +102,7 @@ final class PlainValues {
         return at - start > MOST_BYTES ? UNUSUAL : at;
     }
 
-    /** The end of one digit or more. */
+    /** Returns the end of a run of one or more digits. */
     private static int digits(byte[] bytes, int start) {
         for (int at = start; ; at += Long.BYTES) {
             long values = Words.get(bytes, at) ^ ('0' * Words.ONES);
@@ -146,7 +146,7 @@ final class PlainValues {
         return code < 0 || Character.isSurrogate((char) code) ? UNUSUAL : at + 6;
     }
 
-    /** The text of what stands between the quotes of a string whose end was found. */
+    /** Returns the unescaped content of a string whose end was found. */
     static String text(byte[] bytes, int start, int length) {
         String written = new String(bytes, start, length, StandardCharsets.UTF_8);
         if (written.indexOf('\\') < 0) {

@@ -17,12 +17,12 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Reads objects as records: each component from its field, as {@link RecordColumns} finds it; other fields are left alone.
+ * Reads objects as records: each component from its field, as {@link RecordColumns} finds it; other fields are ignored.
  * Confined to one thread.
  */
 final class RecordReader implements ValueReader, RowReader {
 
-    /** How many names are remembered; objects that are tables have new ones on each line. */
+    /** The maximum number of cached names; objects that are used as maps have new ones on each line. */
     private static final int KNOWN_NAMES = 1_000;
 
     private static final int NONE = -1;
@@ -33,7 +33,7 @@ final class RecordReader implements ValueReader, RowReader {
     private final ValueReader[] readers;
     private final Map<String, Integer> loose = new HashMap<>();
 
-    /** What all rows of the file have, at the places of components; null for those that are read from fields. */
+    /** The file's partition values by component index; null for components that are read from fields. */
     private final @Nullable PathColumn[] path;
 
     RecordReader(RowClass rowClass, ValueSpelling spelling, NumberStrings numbers) {
@@ -49,7 +49,7 @@ final class RecordReader implements ValueReader, RowReader {
     }
 
     /**
-     * The reader of a row class.
+     * Returns the reader of a row class.
      *
      * @throws io.evenkeel.error.EngineException if it has a property that can't be read
      */
@@ -139,7 +139,7 @@ final class RecordReader implements ValueReader, RowReader {
         return readers.length;
     }
 
-    /** The component that a field is read as where no other field stands for it; -1 if there is none. */
+    /** Returns the component that a field maps to unless another field takes precedence; -1 if there is none. */
     int componentOf(String name) {
         int place = columns.exactly(name).orElse(loosely(name));
         return place >= 0 && path[place] == null ? place : NONE;

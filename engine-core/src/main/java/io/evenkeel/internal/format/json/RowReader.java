@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Reads the objects of lines as rows, with the columns that the paths of files have. Confined to one thread. */
+/** Reads the objects of lines as rows, with the partition columns of the files. Confined to one thread. */
 interface RowReader {
 
-    /** The reader of rows of a row class or schema; null stands for maps. */
+    /** Returns the reader for a row class or schema, or for maps if the type is null. */
     static RowReader of(@Nullable RowClass type, TimeFormats times, NumberStrings numbers) {
         return type == null ? new OfMaps() : RecordReader.of(type, times, numbers);
     }
 
-    /** Called before the first row of each file. The values of its path count more than those of its fields. */
+    /** Called before the first row of each file. Its partition values take precedence over fields. */
     void startFile(List<PathColumn> columns);
 
     /** Reads the object that begins with a token. */

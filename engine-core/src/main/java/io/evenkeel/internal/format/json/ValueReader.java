@@ -25,23 +25,23 @@ interface ValueReader {
     /**
      * Reads the value that begins with a token, to its end.
      *
-     * @param field where in the row it stands
+     * @param field its path in the row
      * @return null for null
      */
     @Nullable
     Object read(JsonParser json, JsonToken token, String field) throws BadValueException;
 
-    /** The value of a field that is not there. */
+    /** Returns the value of a missing field. */
     default @Nullable Object missing(String field) throws BadValueException {
         return null;
     }
 
-    /** The value of a partition column, to which time formats do not apply. */
+    /** Returns the value of a partition column, to which time formats do not apply. */
     default @Nullable Object ofPath(@Nullable String text, String field) throws BadValueException {
         return ofText(text, field);
     }
 
-    /** The value of a string, a name or the digits of a number. */
+    /** Returns the value of a string, a name or the digits of a number. */
     default @Nullable Object ofText(@Nullable String text, String field) throws BadValueException {
         if (text == null) {
             return missing(field);
@@ -49,7 +49,7 @@ interface ValueReader {
         throw new BadValueException(field, text, "partition values in a path are strings");
     }
 
-    /** The reader of a type that JSON {@linkplain DataFormat#holds holds}. */
+    /** Returns the reader of a type that JSON {@linkplain DataFormat#holds holds}. */
     static ValueReader of(ValueType type, ValueSpelling spelling, NumberStrings numbers) {
         if (type instanceof ValueType.Scalar scalar) {
             OfScalar reader = new OfScalar(
@@ -109,7 +109,10 @@ interface ValueReader {
         }
     }
 
-    /** Texts, numbers, booleans, enums, dates: from strings, and all but texts also from what has no quotes. */
+    /**
+     * Reads strings, numbers, booleans, enums and dates from JSON strings, and all but strings also from unquoted
+     * values.
+     */
     record OfScalar(Class<?> plain, FieldType type, ValueSpelling spelling, NumberStrings numbers)
             implements ValueReader {
 
@@ -160,7 +163,7 @@ interface ValueReader {
                     field, text, isTime ? how.problem(plain, type, text) : "it is not a valid " + type.title()));
         }
 
-        /** Strings may have dates and numbers as people write them. */
+        /** Strings may hold dates and numbers in human-readable notations. */
         private Optional<Object> spelled(String text, String field, ValueSpelling how) throws BadValueException {
             try {
                 return how.parse(plain, type, text);
@@ -206,7 +209,7 @@ interface ValueReader {
         }
     }
 
-    /** Objects of any names, in their order. */
+    /** Objects with arbitrary field names, in field order. */
     record OfMap(ValueReader keys, ValueReader values) implements ValueReader {
 
         OfMap(ValueReader values) {

@@ -34,13 +34,13 @@ final class WrappedRows {
     /** The components that have a field at the top level of some object. */
     private final Set<Integer> atTop = new HashSet<>();
 
-    /** The nested place whose objects have fields for the most components, and for how many. */
+    /** The nested path whose objects have fields for the most components, and the number of these. */
     private String bestPlace = "";
 
     private int bestCount;
     private boolean isBestInList;
 
-    /** The components that have a field in some object at that place. */
+    /** The components that have a field in some object at that path. */
     private final Set<Integer> atBest = new HashSet<>();
 
     /** Whether objects have unread lists that are empty, as in a response without rows, or contain objects or lists. */

@@ -1,4 +1,4 @@
-/** JSON lines: a value on each line, in and out. */
+/** Reads and writes JSON Lines: one value per line. */
 @NullMarked
 package io.evenkeel.internal.format.json;
 

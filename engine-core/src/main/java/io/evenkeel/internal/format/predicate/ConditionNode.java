@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** A node of a predicate tree. Immutable. */
 public sealed interface ConditionNode extends Serializable {
 
-    /** What the public type of predicates implements. */
+    /** The interface that the public predicate type implements. */
     interface Holder {
         /** Returns the predicate. */
         ConditionNode node();

@@ -96,7 +96,7 @@ public final class BatchedRows {
         return next - 1;
     }
 
-    /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that refuses batches. */
+    /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that rejects batches. */
     public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
         return sink instanceof ColumnSink || isDeclared ? pushAll(sink, reader) : give(sink);
     }

@@ -204,7 +204,7 @@ public final class ComponentWriter {
         value.expectDistinct();
     }
 
-    /** Gives some rows the same value. */
+    /** Sets a range of rows to the same value. */
     public void repeat(@Nullable Object object, int from, int count) {
         if (count > 0) {
             set(from, object);

@@ -23,12 +23,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pure filters that directly follow a scan, and a dynamic one after them. They tell a reader which ranges of rows
- * it may skip by their statistics, and for which rows it must decode the columns that they do not read. The pipeline
- * still applies them to the rows that remain. Confined to the task's thread.
+ * The pure filters that directly follow a scan, and a dynamic one after them. They determine for a reader which ranges
+ * of rows it may skip by their statistics, and for which rows it must decode the columns that they do not read. The
+ * pipeline still applies them to the rows that remain. Confined to the task's thread.
  */
 public final class ScanFilter {
-    /** After rows of which more than a third passed, so many reads do not select; each further time four times as many. */
+    /** The number of reads that skip selection after more than a third of the rows passed; it quadruples each time. */
     private static final int FIRST_PAUSE = 16;
 
     private static final int MAX_PAUSE = 1 << 12;

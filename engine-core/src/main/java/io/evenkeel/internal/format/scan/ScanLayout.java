@@ -19,13 +19,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the rows of a reader are split into columns. Rows with a schema are split, and records and beans also when they are nested; numbers and logical
- * types become words; lists of all these have child vectors; any other value is one column. Immutable.
+ * The mapping of a reader's rows to columns. Rows with a schema are split, and records and beans also when they are
+ * nested; numbers and logical types become words; lists of all these have child vectors; any other value is one column.
+ * Immutable.
  *
  * @param form creates the value, which is null where a nested row is absent
- * @param component the place of the value in its row; null for the row itself, for elements and for the columns of a schema
+ * @param component the position of the value in its row; null for the row itself, for elements and for the columns of a
+ *     schema
  * @param properties the layouts of a row's properties, in their order; empty for a value that is not split
- * @param elements the layout of the child vectors of a list, which have column numbers of their own; null for other values
+ * @param elements the layout of the child vectors of a list, which have column numbers of their own; null for other
+ *     values
  * @param isScalar whether the value is a single one that needs no conversion, so that equal bytes may share it
  * @param isConverted whether it is stored as another type than it declares
  */

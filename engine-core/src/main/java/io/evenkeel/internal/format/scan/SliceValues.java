@@ -25,7 +25,7 @@ public final class SliceValues {
     /** The rows of one call are not remembered if they have more bytes. */
     private static final int MAX_CALL_BYTES = 1 << 18;
 
-    /** Fewer rows say too little about the notation of a column. */
+    /** The minimum number of rows needed to infer the notation of a column. */
     private static final int MIN_SAMPLE_ROWS = 16;
 
     /** Strings of this average length are cheaper to copy than to look up, if a third of a sample of this size is distinct. */

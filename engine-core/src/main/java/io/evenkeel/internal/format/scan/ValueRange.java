@@ -4,7 +4,7 @@ import io.evenkeel.internal.lambda.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What statistics say about the values of a component in some rows. Floating-point numbers may always be NaN besides. Immutable.
+ * The min/max statistics of a component in a range of rows. Floating-point values may also always be NaN. Immutable.
  *
  * @param min no value is smaller, strings by their code points; null if that is not known
  * @param max no value is larger; null if that is not known
@@ -39,7 +39,7 @@ public record ValueRange(@Nullable Object min, @Nullable Object max, boolean may
         return true;
     }
 
-    /** Returns the sides of a constant on which values may lie. */
+    /** Returns the sides of a constant on which values may fall. */
     private int sides(Object constant) {
         int unordered = constant instanceof Double ? Decision.UNORDERED : 0;
         int from = min == null ? Decision.BELOW : side(min, constant);
@@ -48,7 +48,7 @@ public record ValueRange(@Nullable Object min, @Nullable Object max, boolean may
         return unordered | (from == 0 || to == 0 || from > to ? ALL_SIDES : 2 * to - from);
     }
 
-    /** Returns the side of a constant on which a bound lies, or 0 if they cannot be compared. */
+    /** Returns the side of a constant on which a bound falls, or 0 if they cannot be compared. */
     @SuppressWarnings("unchecked") // both have the same class
     private static int side(Object bound, Object constant) {
         int sign;

@@ -29,7 +29,7 @@ public final class TableValues {
 
     private TableValues() {}
 
-    /** Returns whether a column holds the values of a Java type. Whole numbers and decimals are checked one by one. */
+    /** Returns whether a column holds the values of a Java type. Integers and decimals are checked one by one. */
     public static boolean accepts(Kind column, ScalarType type) {
         return switch (type) {
             case BOOLEAN -> column == Kind.BOOLEAN;

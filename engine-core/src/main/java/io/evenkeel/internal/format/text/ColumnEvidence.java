@@ -31,7 +31,7 @@ public record ColumnEvidence(
         boolean isUniform)
         implements Serializable {
 
-    /** Of a column that shows nothing. */
+    /** The evidence of a column that reveals no notation. */
     public static final ColumnEvidence NONE = new ColumnEvidence(null, false, false, null, Set.of(), false);
 
     /** With any sign, accounting parentheses or currency around it. */

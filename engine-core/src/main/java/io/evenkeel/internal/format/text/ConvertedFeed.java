@@ -24,10 +24,10 @@ final class ConvertedFeed implements ByteFeed {
     private final ByteBuffer source;
     private final CharBuffer characters;
 
-    /** How many bytes of the piece are not read yet. */
+    /** The number of unread bytes of the piece. */
     private long leftOfPiece;
 
-    /** Whether there are no more bytes, and whether all that there were are converted. */
+    /** Whether the input has ended, and whether all of it is converted. */
     private boolean exhausted;
 
     private boolean done;
@@ -40,7 +40,7 @@ final class ConvertedFeed implements ByteFeed {
     private long boundary;
 
     /**
-     * Takes over the bytes and closes them.
+     * Takes ownership of the bytes and closes them.
      *
      * @param pieceBytes how many of them belong to the piece
      */

@@ -46,7 +46,7 @@ final class LineReader implements AutoCloseable {
     private int lineStart;
     private int lineLength;
 
-    /** How many lines of the piece were found. */
+    /** The number of lines found in the piece. */
     private long lines;
 
     private LineReader(TextPiece text, ByteFeed bytes, long offset, long end, TextOptions options, int bufferBytes) {
@@ -222,8 +222,8 @@ final class LineReader implements AutoCloseable {
     }
 
     /**
-     * Removes about so many whole lines, and returns a reader of a copy of their bytes; null at the end of the piece, and before
-     * a line that is long or has no line feed.
+     * Removes about {@code count} whole lines, and returns a reader of a copy of their bytes; null at the end of the
+     * piece, and before a line that is long or has no line feed.
      */
     @Nullable
     LineReader detach(long count, long maxBytes) {
@@ -254,7 +254,7 @@ final class LineReader implements AutoCloseable {
         return reader;
     }
 
-    /** Returns the end of about so many lines, all of which start before an index of the buffer. */
+    /** Returns the end of about {@code count} lines, all of which start before an index of the buffer. */
     private int afterLines(long count, int whole) {
         int first = ByteSearch.find((byte) '\n', buffer, next, limit);
         int last = (int) Math.min(whole - 1, next + count * (first + 1 - next) - 1);

@@ -13,7 +13,7 @@ public final class LineScan {
     private LineScan() {}
 
     /**
-     * Shows each top-level object of a file to a visitor until that returns false.
+     * Passes each top-level object of a file to a visitor until that returns false.
      *
      * @return whether the visitor saw them all; false also if the file can't be read, which the job reports
      */

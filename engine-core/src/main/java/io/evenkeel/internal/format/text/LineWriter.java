@@ -37,7 +37,7 @@ public final class LineWriter implements AutoCloseable {
     private long lines;
     private long repairedLines;
 
-    /** Takes over the stream. */
+    /** Takes ownership of the stream. */
     public LineWriter(OutputStream target, Charset charset, Malformed policy) {
         this.target = target;
         this.charset = charset;

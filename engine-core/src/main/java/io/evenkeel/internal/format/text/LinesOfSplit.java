@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps over the lines of one split, or its JSON objects, file after file, and counts what is read. Confined to the task's thread; closes what it
- * opened.
+ * Iterates over the lines of one split, or its JSON objects, file after file, and counts what is read. Confined to the
+ * task's thread; closes what it opened.
  */
 public final class LinesOfSplit implements Closeable {
 
@@ -46,7 +46,7 @@ public final class LinesOfSplit implements Closeable {
     private long reportedRepairs;
 
     /**
-     * The lines of a split; nothing is opened yet.
+     * Creates a reader of a split's lines without opening a file.
      *
      * @param bufferBytes how much is read at a time
      */
@@ -133,8 +133,8 @@ public final class LinesOfSplit implements Closeable {
     }
 
     /**
-     * Removes the next lines of the current file without decoding them, and returns what opens them in another task; null if
-     * there are none. That task counts them.
+     * Removes the next lines of the current file without decoding them, and returns a function that opens them in
+     * another task; null if there are none. That task counts them.
      */
     @Nullable
     Function<TaskContext, LinesOfSplit> detach(long count, long maxBytes) {

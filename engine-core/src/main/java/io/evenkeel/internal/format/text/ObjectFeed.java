@@ -24,7 +24,7 @@ final class ObjectFeed implements ByteFeed {
     /** The nesting depth of the next byte within its row. */
     private int depth;
 
-    /** How many lists around the rows are open. */
+    /** The number of open lists around the rows. */
     private int openLists;
 
     private boolean isInString;
@@ -38,7 +38,7 @@ final class ObjectFeed implements ByteFeed {
 
     private boolean spansLines;
 
-    /** Takes over the bytes and closes them. */
+    /** Takes ownership of the bytes and closes them. */
     ObjectFeed(ByteFeed bytes) {
         this.bytes = bytes;
     }

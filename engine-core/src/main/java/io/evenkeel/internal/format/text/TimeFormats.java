@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How CSV and JSON have dates and timestamps where that is not ISO 8601: patterns, epoch numbers and a time zone. Timestamps are
- * {@code Instant}, {@code LocalDateTime}, {@code OffsetDateTime} and {@code ZonedDateTime}. Patterns and epoch numbers are in UTC
- * unless a zone is set. Immutable.
+ * The formats of dates and timestamps in CSV and JSON other than ISO 8601: patterns, epoch numbers and a time zone.
+ * Timestamps are {@code Instant}, {@code LocalDateTime}, {@code OffsetDateTime} and {@code ZonedDateTime}. Patterns and
+ * epoch numbers are in UTC unless a zone is set. Immutable.
  */
 public record TimeFormats(
         @Nullable TimePattern dates,

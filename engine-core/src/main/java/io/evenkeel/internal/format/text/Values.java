@@ -110,7 +110,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
         private boolean isNullIfInvalid;
         private boolean isPaddedNullWord;
 
-        /** Whether it was found to be no value of its component. */
+        /** Whether it was found to be invalid for its component. */
         private boolean isInvalid;
 
         /**

@@ -78,7 +78,7 @@ final class DeletedFiles {
                 && entry.getPath().toUri().getPath().equals(directory.toUri().getPath());
     }
 
-    /** False if the store has no bulk delete. */
+    /** Returns false if the store has no bulk delete. */
     private static boolean deleteInPages(FileSystem system, Path top, List<Path> files) throws IOException {
         try (BulkDelete bulk = system.createBulkDelete(top)) {
             int page = bulk.pageSize();

@@ -13,7 +13,7 @@ import org.apache.hadoop.fs.PathIOException;
 import org.apache.hadoop.security.AccessControlException;
 import org.jspecify.annotations.Nullable;
 
-/** What Hadoop throws, as the exceptions that the engine knows from the local disk. Stateless. */
+/** Translates Hadoop's exceptions to those that the engine expects from the local disk. Stateless. */
 final class Failures {
 
     private static final Pattern AUTHENTICATION = Pattern.compile(
@@ -25,7 +25,7 @@ final class Failures {
 
     private Failures() {}
 
-    /** A call, with what it throws translated. */
+    /** Runs a call and translates its exceptions. */
     static <T> T translated(Object path, Interrupts.Call<T, IOException> call) throws IOException {
         try {
             return Interrupts.aside(call);
@@ -35,8 +35,8 @@ final class Failures {
     }
 
     /**
-     * The same for an idempotent call. S3A does not retry status 400, which some servers return if a file is being written to the
-     * directory that they list.
+     * Runs an idempotent call with retries, and translates its exceptions. S3A does not retry status 400, which some
+     * servers return if a file is being written to the directory that they list.
      */
     static <T> T retried(Object path, Interrupts.Call<T, IOException> call) throws IOException {
         for (int attempt = 1; ; attempt++) {

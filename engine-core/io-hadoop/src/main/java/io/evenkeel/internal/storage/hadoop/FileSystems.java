@@ -20,15 +20,15 @@ import org.apache.hadoop.fs.UnsupportedFileSystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hadoop's file systems, set up as users of Spark know it: by {@code core-site.xml} and {@code hdfs-site.xml} on the class path
- * or in {@code HADOOP_CONF_DIR}, and system properties that begin with {@code spark.hadoop.}, which win. One is made for each
- * store and set of settings, and closed when the JVM ends. Thread-safe.
+ * Hadoop's file systems, configured as in Spark: by {@code core-site.xml} and {@code hdfs-site.xml} on the class path
+ * or in {@code HADOOP_CONF_DIR}, and by system properties that begin with {@code spark.hadoop.}, which take precedence.
+ * One instance is created per store and set of settings, and closed at JVM exit. Thread-safe.
  */
 final class FileSystems {
 
     private static final String PREFIX = "spark.hadoop.";
 
-    /** What has to be added for the paths of a scheme. */
+    /** The libraries that each scheme needs on the class path. */
     private static final Map<String, String> LIBRARIES = Map.ofEntries(
             Map.entry("s3a", "org.apache.hadoop:hadoop-aws and software.amazon.awssdk:s3"),
             Map.entry("hdfs", "org.apache.hadoop:hadoop-hdfs-client"),
@@ -44,15 +44,17 @@ final class FileSystems {
     private final ConcurrentMap<Key, FileSystem> opened = new ConcurrentHashMap<>();
     private final ConcurrentMap<Key, Boolean> registered = new ConcurrentHashMap<>();
 
-    /** What a file system is made for. */
+    /** The cache key of a file system. */
     private record Key(String scheme, @Nullable String authority, Map<String, String> settings) {}
 
-    /** Whether Hadoop knows a scheme, if the libraries for it are there. */
+    /** Returns whether Hadoop supports a scheme, provided that its libraries are on the class path. */
     boolean knows(String scheme) {
         return LIBRARIES.containsKey(scheme) || S3_ALIASES.contains(scheme) || isRegistered(scheme);
     }
 
-    /** A file system is named in the settings, or its jar registers it as a service. Every access to a path asks this. */
+    /**
+     * Returns whether the settings name a file system, or a jar registers it as a service. Called on every path access.
+     */
     private boolean isRegistered(String scheme) {
         return registered.computeIfAbsent(new Key(scheme, null, settings()), key -> {
             Configuration configuration = configuration(key.settings());
@@ -65,7 +67,7 @@ final class FileSystems {
         });
     }
 
-    /** The path under the name that its file system has for itself, which may have another scheme. */
+    /** Returns the path qualified with its file system's own URI, which may have another scheme. */
     static Path path(FileSystem system, URI uri) {
         return system.makeQualified(new Path(null, null, uri.getPath()));
     }
@@ -79,9 +81,9 @@ final class FileSystems {
     }
 
     /**
-     * The file system that a path is in.
+     * Returns the file system of a path.
      *
-     * @throws EngineException saying what to add to the class path
+     * @throws EngineException naming the libraries to add to the class path
      */
     FileSystem of(FilePath path) throws IOException {
         URI uri = path.uri();
@@ -100,7 +102,7 @@ final class FileSystems {
     private static FileSystem open(URI named, Map<String, String> settings) {
         Configuration configuration = configuration(settings);
         URI uri = resolveAlias(named, configuration);
-        // Hadoop and the libraries below it look for classes where the thread does, which is the program's own.
+        // Hadoop and its dependencies use the thread's context class loader, which is the application's.
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
         thread.setContextClassLoader(FileSystems.class.getClassLoader());
@@ -116,7 +118,7 @@ final class FileSystems {
                 throw missing(uri, e);
             }
             if (e.getCause() instanceof IOException known) {
-                throw new UncheckedIOException(known); // such as a host that nobody knows
+                throw new UncheckedIOException(known); // such as an unknown host
             }
             throw e;
         } finally {
@@ -153,7 +155,7 @@ final class FileSystems {
         return configuration;
     }
 
-    /** What users set, by Hadoop's names. */
+    /** Returns the user's settings, keyed by their Hadoop names. */
     private static Map<String, String> settings() {
         Properties properties = System.getProperties();
         Map<String, String> settings = new TreeMap<>();

@@ -26,8 +26,8 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /**
- * All stores that Hadoop has a file system for. New files wait as uploads that are not completed where the store has these, which
- * is S3, and elsewhere under other names, from which they are renamed. Thread-safe.
+ * All stores that Hadoop has a file system for. New files are staged as incomplete uploads where the store supports
+ * them (S3), and elsewhere under temporary names, from which they are renamed. Thread-safe.
  */
 public final class HadoopStore implements RemoteStore {
 
@@ -55,7 +55,7 @@ public final class HadoopStore implements RemoteStore {
         }
     }
 
-    /** Some stores tell parts of a second in lists only. */
+    /** Some stores report fractions of a second only in listings. */
     private static FileStatus status(FilePath path, org.apache.hadoop.fs.FileStatus found) {
         long seconds = TimeUnit.MILLISECONDS.toSeconds(found.getModificationTime());
         return new FileStatus(

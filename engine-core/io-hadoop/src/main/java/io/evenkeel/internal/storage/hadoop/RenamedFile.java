@@ -14,7 +14,10 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
-/** A new file that is written under another name, in a directory of the output that inputs leave out. Confined to one thread. */
+/**
+ * A new file that is written under another name, in a directory of the output that input listings skip. Confined to one
+ * thread.
+ */
 final class RenamedFile extends NewFile {
 
     private static final String TEMPORARY = "_temporary";
@@ -80,7 +83,7 @@ final class RenamedFile extends NewFile {
         try {
             close(); // HDFS cannot close a deleted file
         } finally {
-            boolean unused = system.delete(FileSystems.path(system, waiting.uri()), false); // or not there
+            boolean unused = system.delete(FileSystems.path(system, waiting.uri()), false); // or already deleted
         }
     }
 
@@ -88,7 +91,7 @@ final class RenamedFile extends NewFile {
     static void createParent(FileSystem system, PendingFile file) throws IOException {
         if (!Uploads.isS3(system) && system.exists(FileSystems.path(system, URI.create(file.ticket())))) {
             boolean unused =
-                    system.mkdirs(FileSystems.path(system, file.place()).getParent()); // the rename shows a failure
+                    system.mkdirs(FileSystems.path(system, file.place()).getParent()); // the rename reports failures
         }
     }
 
@@ -124,7 +127,7 @@ final class RenamedFile extends NewFile {
         }
     }
 
-    /** Whether the file is at its final path. */
+    /** Returns whether the file is at its final path. */
     static boolean isPublished(FileSystem system, PendingFile file) throws IOException {
         try {
             FileStatus status = system.getFileStatus(FileSystems.path(system, file.place()));

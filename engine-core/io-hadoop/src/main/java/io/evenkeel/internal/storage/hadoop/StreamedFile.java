@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.hadoop.fs.FSDataInputStream;
 
-/** A file that is read through a stream with a place that can be set; reading on from there costs no new request. */
+/** A file that is read through a seekable stream; a read from the current position needs no new request. */
 record StreamedFile(FileStatus file, FSDataInputStream stream) implements RangedFile {
 
     @Override
@@ -31,7 +31,7 @@ record StreamedFile(FileStatus file, FSDataInputStream stream) implements Ranged
         stream.close();
     }
 
-    /** What Hadoop does on other threads, with its own exceptions. */
+    /** Returns the result of an asynchronous Hadoop call, or throws its original exception. */
     static <T> T await(CompletableFuture<T> result) throws IOException {
         try {
             return result.get();

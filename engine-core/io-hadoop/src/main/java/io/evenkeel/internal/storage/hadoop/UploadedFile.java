@@ -18,8 +18,9 @@ import org.apache.hadoop.fs.UploadHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new file whose parts are uploaded while it is written; completing the upload, which is one request, shows it. This is how
- * Hadoop's own committers for S3 publish files. One part is under way while the next is filled. Confined to one thread.
+ * A new file whose parts are uploaded while it is written; one request completes the upload and makes the file visible.
+ * This is how Hadoop's own committers for S3 publish files. One part is in flight while the next is filled. Confined to
+ * one thread.
  */
 final class UploadedFile extends NewFile {
 
@@ -50,8 +51,8 @@ final class UploadedFile extends NewFile {
     }
 
     /**
-     * The size of a part, numbered from 1. S3 accepts 10,000 parts, of at least 5 MB except for the last. They grow from 16 MB to
-     * 1 GB, so that ordinary files need little memory and the largest has almost 5 TB.
+     * Returns the size of a part, numbered from 1. S3 accepts 10,000 parts, of at least 5 MB except for the last. They
+     * grow from 16 MB to 1 GB, so that ordinary files need little memory and the largest has almost 5 TB.
      */
     static int partBytes(int number) {
         return MIN_PART_BYTES << Math.min(MAX_DOUBLINGS, (number - 1) / PARTS_PER_SIZE);
@@ -100,7 +101,7 @@ final class UploadedFile extends NewFile {
         }
     }
 
-    /** A cluster's Hadoop before 3.4.2 is not told which part is the last. */
+    /** A cluster's Hadoop before 3.4.2 has no parameter that marks the last part. */
     private CompletableFuture<PartHandle> putPartOfOldHadoop(int number, InputStream content, long length)
             throws IOException {
         try {

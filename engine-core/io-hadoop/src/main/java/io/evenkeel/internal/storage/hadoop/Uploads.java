@@ -48,7 +48,10 @@ final class Uploads {
         return type != null;
     }
 
-    /** S3A has them unless they are disabled or it encrypts on the client. In HDFS a rename is simpler. */
+    /**
+     * Returns whether multipart uploads are used. S3A supports them unless they are disabled or it encrypts on the
+     * client. In HDFS a rename is simpler.
+     */
     static boolean areSupported(FileSystem system) throws IOException {
         return isS3(system)
                 && system.getConf().getBoolean("fs.s3a.multipart.uploads.enabled", true)
@@ -110,8 +113,9 @@ final class Uploads {
     }
 
     /**
-     * The first page of the incomplete uploads below a directory; none if the account may not list them. Uses reflection, because
-     * the result has the classes of the AWS SDK, of version 1 before Hadoop 3.4 and of version 2 since.
+     * Returns the first page of the incomplete uploads below a directory; none if the account may not list them. Uses
+     * reflection, because the result has the classes of the AWS SDK, of version 1 before Hadoop 3.4 and of version 2
+     * since.
      */
     static List<PendingFile> list(FileSystem system, FilePath directory) throws IOException {
         String prefix = directory.uri().getPath().replaceFirst("/?$", "/").substring(1);

@@ -1,4 +1,4 @@
-/** Files in the stores that Hadoop's file systems lead to: S3, HDFS, Azure and Google Cloud. */
+/** Access to S3, HDFS, Azure and Google Cloud through Hadoop's file systems. */
 @NullMarked
 package io.evenkeel.internal.storage.hadoop;
 
