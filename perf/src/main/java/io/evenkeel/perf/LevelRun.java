@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/** Listens to one operation and says how level its tasks were. Thread-safe: one lock. */
+/** Listens to one operation and reports how balanced its tasks were. Thread-safe: one lock. */
 final class LevelRun implements EventListener {
 
-    /** The name of the accumulator that counts the rows that tasks give. */
+    /** The name of the accumulator that counts the output rows of tasks. */
     static final String ROWS_OUT = "rows out";
 
-    /** What a task did. */
+    /** The work of one task. */
     private record Work(long rows, long nanos, boolean reduces) {}
 
     private final Map<Integer, List<Work>> stages = new TreeMap<>();
@@ -39,7 +39,7 @@ final class LevelRun implements EventListener {
         }
     }
 
-    /** The rows of each task of the reducing stage with the largest task, ascending. */
+    /** Returns the row count of each task of the reduce stage with the largest task, ascending. */
     synchronized long[] work() {
         long[] worst = {};
         for (List<Work> tasks : stages.values()) {
@@ -53,17 +53,17 @@ final class LevelRun implements EventListener {
         return worst;
     }
 
-    /** What was shuffled, with what was read more than once. */
+    /** Returns the shuffled bytes, including repeated reads. */
     synchronized long shuffledBytes() {
         return Math.max(bytesWritten, bytesRead);
     }
 
-    /** Which share of the bytes written was read more than once. */
+    /** Returns the share of the written bytes that was read more than once. */
     synchronized double readAgain() {
         return bytesWritten == 0 ? 0 : Math.max(0, (double) (bytesRead - bytesWritten) / bytesWritten);
     }
 
-    /** How long so many cores need for the stages, one after the other, each with its largest tasks first. */
+    /** Returns the time that this many cores need to run the stages in sequence, each with its longest tasks first. */
     synchronized double seconds(int cores) {
         long sum = 0;
         for (List<Work> tasks : stages.values()) {

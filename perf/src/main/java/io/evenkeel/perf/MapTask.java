@@ -57,8 +57,8 @@ import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole map task that an executor runs: rows from a source, key and value of each, the writer that {@code auto} takes.
- * Confined to one thread.
+ * A complete map task as an executor runs it: reads rows from a source, extracts keys and values, and uses the writer
+ * that {@code auto} selects. Confined to one thread.
  */
 final class MapTask implements AutoCloseable {
 
@@ -69,13 +69,13 @@ final class MapTask implements AutoCloseable {
     private final FileGroups groups;
     private final TaskDescription description;
 
-    /** What the rows are. */
+    /** The kind of rows. */
     enum Rows {
-        /** A long and a text of 60 characters, as many keys as rows. */
+        /** A long and a 60-character string, with as many keys as rows. */
         TEXTS,
-        /** Two longs, a key in ten rows, to be added up. */
+        /** Two longs to be summed by key, with one key per ten rows. */
         SUMS,
-        /** Ninety bytes without a key, dealt out. */
+        /** Ninety bytes without a key, distributed round-robin. */
         RECORDS
     }
 
@@ -83,10 +83,10 @@ final class MapTask implements AutoCloseable {
     private static final Combiner<Object, Object> SUM = (Combiner) new LongCombiner<Long>(LongCombiner.Kind.SUM);
 
     /**
-     * Makes the task.
+     * Creates the task.
      *
-     * @param rows how many rows it has
-     * @param sketchKeys how finely it looks for hot keys; 0 for not at all
+     * @param rows the row count
+     * @param sketchKeys the size of the hot key sketch; 0 disables it
      */
     MapTask(Rows kind, long rows, int sketchKeys) throws IOException {
         Configuration configuration = Configuration.empty();

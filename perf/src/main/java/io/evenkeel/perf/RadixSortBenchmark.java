@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What sorting pointers by their prefix costs, beside the JDK's sort of the prefixes alone: what a pass over a byte of the
- * prefix takes, in the cache and beyond it, and when fewer bytes would pay. Time is for one pointer.
+ * Measures sorting pointers by prefix against the JDK's sort of the prefixes alone. Shows the cost of a pass over one
+ * prefix byte, inside and outside the CPU cache, and when fewer bytes would pay off. Times are per pointer.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -35,11 +35,11 @@ public class RadixSortBenchmark {
     private static final int POINTERS = 1 << 20;
     private static final int LONGS_PER_POINTER = 4;
 
-    /** How many are sorted at a time. */
+    /** The number of pointers per sort. */
     @Param({"4096", "1048576"})
     private int together;
 
-    /** How many bytes of the prefixes differ. */
+    /** The number of prefix bytes that differ. */
     @Param({"2", "8"})
     private int bytes;
 
@@ -57,7 +57,7 @@ public class RadixSortBenchmark {
         alone = new long[POINTERS / together][together];
     }
 
-    /** Puts them out of order again, outside of the time. */
+    /** Restores the unsorted order. Not timed. */
     @Setup(Level.Invocation)
     public void shuffle() {
         for (int i = 0; i < POINTERS; i++) {

@@ -36,7 +36,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** What an executor has to write and read map outputs of {@link ShuffleRows}. Confined to one thread. */
+/** The executor services needed to write and read map outputs of {@link ShuffleRows}. Confined to one thread. */
 final class ShuffleExecutor implements AutoCloseable {
 
     /** The hash writer, whose tasks share files. */
@@ -57,11 +57,11 @@ final class ShuffleExecutor implements AutoCloseable {
     private final FileGroups groups;
 
     /**
-     * Starts one.
+     * Starts the executor.
      *
      * @param writer the name of a writer, or {@link #CONSOLIDATED}
-     * @param codec how chunks are compressed
-     * @param memory execution memory of a task; with little of it the writer spills
+     * @param codec the compression codec for chunks
+     * @param memory a task's execution memory; a small value makes the writer spill
      */
     ShuffleExecutor(String writer, String codec, String memory) throws IOException {
         Configuration configuration = Configuration.empty()
@@ -82,7 +82,7 @@ final class ShuffleExecutor implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Writes so many rows, each to a random reducer. */
+    /** Writes {@code count} rows, each to a random reducer. */
     MapStatus write(int count, int reducers) throws IOException {
         try (TaskMemory task = memory.forTask(ATTEMPT)) {
             ShuffleWriter out = writers.open(
@@ -107,12 +107,12 @@ final class ShuffleExecutor implements AutoCloseable {
         }
     }
 
-    /** Reads what a map wrote, reducer by reducer; says how many records that are. */
+    /** Reads a map output, reducer by reducer, and returns the record count. */
     long read(MapStatus written, int reducers) {
         return read(written, reducers, files, settings);
     }
 
-    /** The same for a map output in any files. */
+    /** Reads a map output from the given files and returns the record count. */
     static long read(MapStatus written, int reducers, BlockFiles files, ShuffleSettings settings) {
         long records = 0;
         for (int reducer = 0; reducer < reducers; reducer++) {
@@ -132,7 +132,7 @@ final class ShuffleExecutor implements AutoCloseable {
         return records;
     }
 
-    /** Deletes what a map wrote. */
+    /** Deletes a map output. */
     void delete(MapStatus written) throws IOException {
         ShuffleFiles.delete(written, files, groups);
     }

@@ -34,12 +34,12 @@ import java.util.List;
 /**
  * One map output, written and read back by all its reducers.
  *
- * @param writeSeconds from the first row to the commit
- * @param readSeconds of all reducers, one after the other
- * @param diskBytes what the reducers get, as it lies on disk
- * @param allocatedBytes allocated on the heap while it was written
- * @param filesOpened while it was written
- * @param spills how often memory ran out while it was written
+ * @param writeSeconds the time from the first row to the commit
+ * @param readSeconds the time of all reducers, run sequentially
+ * @param diskBytes the on-disk size of the reducers' data
+ * @param allocatedBytes the heap allocation during the write
+ * @param filesOpened the number of files opened during the write
+ * @param spills the number of spills during the write
  */
 record ShuffleRun(
         double writeSeconds, double readSeconds, long diskBytes, long allocatedBytes, long filesOpened, long spills) {
@@ -47,7 +47,7 @@ record ShuffleRun(
     private static final ExecutorId EXECUTOR = new ExecutorId("perf");
     private static final ShuffleId SHUFFLE = new ShuffleId(0);
 
-    /** Writes and reads so many rows, and deletes what it wrote. */
+    /** Writes and reads {@code rows} rows, then deletes the output. */
     static ShuffleRun of(
             ShuffleWriterFactory factory,
             ShuffleSettings settings,

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How level skewed joins, aggregations and sorts are: plain, with what the engine does by itself, and with a strategy by
- * hand. Prints for each how many tasks there were, the largest and the median work of one (rows in and out) and their
- * ratio, the time that 16 and 64 cores would need for the tasks as they were measured, how much more was shuffled than by
- * the plain operation, and whether the rows are those of the plain operation. Then it says which of the {@link BarTable
- * bars} hold for what the engine does by itself, and exits with 1 if one doesn't.
+ * Measures the task balance of skewed joins, aggregations and sorts: without skew mitigation, with automatic
+ * mitigation, and with a manual strategy. Prints for each the task count, the largest and the median task work (input
+ * plus output rows) and their ratio, the time that 16 and 64 cores would need for the measured tasks, the extra shuffle
+ * volume over the unmitigated operation, and whether the rows match that operation's. Then it reports which
+ * {@link BarTable bars} automatic mitigation meets, and exits with 1 if it misses one.
  *
- * <p>Arguments: the scale (0.01; with 1, the large sides have 20 million rows), the seed that says which keys are hot (1),
- * then words that a case with its way has to contain, all if there are none. Below a scale of 1 the thresholds of the
- * adaptive rules are scaled too.
+ * <p>Arguments: the scale (default 0.01; at 1, the large sides have 20 million rows), the seed that selects the hot
+ * keys (default 1), then words that the name of a case and its strategy must contain (all cases if there are none).
+ * Below scale 1, the thresholds of the adaptive rules are scaled too.
  */
 public final class SkewBars {
 
@@ -43,7 +43,7 @@ public final class SkewBars {
         this.table = new BarTable(System.out);
     }
 
-    /** A way to do an operation; {@code adapts} is whether the engine may change the plan while it runs. */
+    /** A strategy for an operation; {@code adapts} is whether the engine may change the plan at run time. */
     private record Way(String name, boolean adapts, Skew skew) {
 
         static Way byHand(String name, Skew skew) {
@@ -54,12 +54,12 @@ public final class SkewBars {
     private static final Way PLAIN = new Way("plain", false, Skew.partitions(REDUCERS));
     private static final Way AUTOMATIC = new Way(BarTable.AUTOMATIC, true, Skew.partitions(REDUCERS));
 
-    /** The rows of an operation, done in some way. */
+    /** Builds the result of an operation with a given strategy. */
     private interface Operation {
         Dataset<?> rows(EngineSession session, Skew skew);
     }
 
-    /** Prints the table and what holds. */
+    /** Prints the table and which bars are met. */
     public static void main(String[] arguments) {
         double scale = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 0.01;
         long seed = arguments.length > 1 ? Long.parseLong(arguments[1]) : 1;
@@ -162,7 +162,7 @@ public final class SkewBars {
         aggregation("sort", true, (rows, skew) -> rows.sortByKey().withPartitions(REDUCERS));
     }
 
-    /** What is made of the rows of keys, in some way. */
+    /** An operation on keyed rows with a given strategy. */
     private interface OnKeys {
         Dataset<?> rows(KeyedDataset<Long, Long> rows, Skew skew);
     }

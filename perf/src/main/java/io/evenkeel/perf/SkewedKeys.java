@@ -3,12 +3,12 @@ package io.evenkeel.perf;
 import io.evenkeel.function.SerializableFunction;
 
 /**
- * The keys of a skewed side: a function of the row's number, so that every run has the same. Immutable.
+ * The keys of a skewed input: a function of the row number, so that all runs have the same keys. Immutable.
  *
- * @param keys how many different keys there are, from 0
- * @param hot so many keys share {@code share} of the rows
- * @param power of Zipf's law for the rows that are not of hot keys; 0 for evenly spread ones
- * @param seed says which keys are the hot ones
+ * @param keys the number of distinct keys, which start at 0
+ * @param hot the number of keys that together have {@code share} of the rows
+ * @param power the Zipf exponent for the rows without a hot key; 0 for a uniform distribution
+ * @param seed determines which keys are hot
  */
 record SkewedKeys(long keys, int hot, double share, double power, long seed)
         implements SerializableFunction<Long, Long> {
@@ -38,7 +38,7 @@ record SkewedKeys(long keys, int hot, double share, double power, long seed)
         return place((long) (power == 0 ? rest * keys : rank(rest) - 1));
     }
 
-    /** The rank, from 1, of a key that Zipf's law gives for an evenly spread number: the inverse of its distribution. */
+    /** Returns the 1-based Zipf rank for a uniform random number, using the inverse distribution function. */
     private double rank(double even) {
         if (power == 1) {
             return Math.pow((double) keys, even);
@@ -47,7 +47,7 @@ record SkewedKeys(long keys, int hot, double share, double power, long seed)
         return Math.pow((Math.pow((double) keys, exponent) - 1) * even + 1, 1 / exponent);
     }
 
-    /** Ranks are dealt out over the keys, differently for each seed. */
+    /** Returns the key of a rank. The mapping differs for each seed. */
     private long place(long rank) {
         return Math.floorMod(Math.min(rank, keys - 1) * PRIME + seed, keys);
     }

@@ -16,10 +16,10 @@ import java.util.Map;
 /**
  * A join of orders with the price agreements of their customers, and how long it took. Immutable.
  *
- * @param saved what the agreements saved, in cents
+ * @param saved the total discount from the agreements, in cents
  * @param nanos from the start of the job to its end
  * @param taskNanos how long each task of the join ran, the longest first
- * @param changes what the engine changed in the plan while the job ran, and why
+ * @param changes the engine's run-time changes to the plan, with their reasons
  */
 record MeasuredJoin(long saved, long nanos, List<Long> taskNanos, List<String> changes) {
 

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The class data archive that runs of the engine start from, or on JDK 25 the ahead-of-time cache, as {@code bin/evenkeel} makes
- * one for every user. Immutable.
+ * The class data archive, or on JDK 25 the ahead-of-time cache, that the engine's runs start from. {@code bin/evenkeel}
+ * creates the same for every user. Immutable.
  */
 final class ClassArchive {
 
     /**
-     * Nothing is compiled while an archive is made: JDK 17 writes down which methods wait for the compiler, and whoever
-     * starts from the archive never compiles those (JDK-8306460).
+     * Disables the JIT while an archive is created: JDK 17 records which methods are queued for compilation, and a JVM
+     * that starts from the archive never compiles them (JDK-8306460).
      */
     private static final String INTERPRETED = "-Xint";
 
@@ -31,10 +31,10 @@ final class ClassArchive {
     private final List<String> command;
 
     /**
-     * Names one.
+     * Determines the archive's path.
      *
-     * @param directory where it lies
-     * @param command the beginning of a command line that starts a run, with the class path as its last word but one
+     * @param directory the directory of the archive
+     * @param command the start of a run's command line, with the class path as its second-to-last argument
      */
     ClassArchive(Path directory, List<String> command) throws IOException {
         this.command = command;
@@ -49,7 +49,7 @@ final class ClassArchive {
                 "classes-" + Integer.toHexString(Objects.hash(command, changed)) + (IS_CACHE ? ".aot" : ".jsa"));
     }
 
-    /** Makes it, by a run of the smallest workload, unless it is there. Where that fails, runs do without. */
+    /** Creates the archive, unless it exists, by running the smallest workload. On failure, runs start without it. */
     void make(Path directory) throws IOException, InterruptedException {
         if (Files.exists(file)) {
             return;
@@ -64,12 +64,15 @@ final class ClassArchive {
         }
     }
 
-    /** The place where the driver looks for one of its executors. */
+    /** Returns the path where the driver looks for the archive of its executors. */
     private static Path ofExecutors(Path file) {
         return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.\\w+$", "-executors.jsa"));
     }
 
-    /** @param options the last of which ends with the name of what is made; where that is not made, there is none */
+    /**
+     * @param options JVM options; the output path is appended to the last. If the JVM writes no file, there is no
+     *     archive
+     */
     private void make(Path made, Path directory, String... options) throws IOException, InterruptedException {
         Path unfinished = made.resolveSibling(made.getFileName() + ".tmp");
         List<String> line = new ArrayList<>(command);
@@ -88,7 +91,7 @@ final class ClassArchive {
         }
     }
 
-    /** The command with the archive, if there is one. */
+    /** Returns the command, with the archive option if the archive exists. */
     List<String> command() {
         return Files.exists(file) ? with((IS_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + file) : command;
     }

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a result is compared by: how many rows it has, and a sum of hashes of them, which no order changes. Immutable.
+ * An order-independent checksum for comparing results: the row count and the sum of the row hashes. Immutable.
  *
- * @param rows how many
- * @param hash the sum
+ * @param rows the row count
+ * @param hash the sum of the row hashes
  */
 public record Digest(long rows, long hash) {
 
-    /** No simple fraction. */
+    /** A constant that is not close to a simple fraction. */
     private static final double ODD = 1.2360679774997896;
 
-    /** Computes a dataset and takes in each of its rows. */
+    /** Computes a dataset and returns the digest of its rows. */
     static <T> Digest of(EngineSession session, Dataset<T> result, SerializableFunction<? super T, Long> hash) {
         LongAccumulator rows = session.longAccumulator("rows");
         LongAccumulator sum = session.longAccumulator("hash");
@@ -38,7 +38,7 @@ public record Digest(long rows, long hash) {
         return new Digest(rows.value(), sum.value());
     }
 
-    /** Of the lines of what was written into a directory: all files that begin with {@code part-}. */
+    /** Returns the digest of the lines of all files in a directory whose names start with {@code part-}. */
     public static Digest ofLines(Path directory) throws IOException {
         long rows = 0;
         long hash = 0;
@@ -56,7 +56,7 @@ public record Digest(long rows, long hash) {
         return new Digest(rows, hash);
     }
 
-    /** Of rows that are at hand. */
+    /** Returns the digest of local rows. */
     public static <R> Digest ofRows(Iterable<R> rows, Function<? super R, Long> hash) {
         long count = 0;
         long sum = 0;
@@ -67,14 +67,14 @@ public record Digest(long rows, long hash) {
         return new Digest(count, sum);
     }
 
-    /** Of both results. */
+    /** Returns the combined digest of both results. */
     public Digest with(Digest other) {
         return new Digest(rows + other.rows, hash + other.hash);
     }
 
     /**
-     * A hash of the values of a row, the same whichever engine computed them: of doubles but for what adding up in another
-     * order changes, and NaN like null.
+     * Returns an engine-independent hash of a row's values. Doubles are rounded to hide differences from summation
+     * order, and NaN hashes like null.
      */
     public static long hashOf(@Nullable Object... values) {
         long hash = 0;
@@ -100,20 +100,20 @@ public record Digest(long rows, long hash) {
     }
 
     /**
-     * Leaves 24 bits of a number. Where its values are cut lies at no number that results are likely to have, so that what
-     * differs in the last bits only has one value.
+     * Returns a number rounded to 24 bits. The rounding boundaries avoid values that results are likely to have, so
+     * that numbers that differ only in the last bits round to the same value.
      */
     private static long rounded(double value) {
         double unit = Math.scalb(1.0, Math.max(0, Math.getExponent(value * ODD)) - 24);
         return Double.isNaN(value) ? 0 : (long) Math.floor(value / unit + 1 / ODD);
     }
 
-    /** A hash of a line of text. */
+    /** Returns the hash of a line of text. */
     public static long hash(String line) {
         return Mixing.mix(line.hashCode());
     }
 
-    /** A hash of two numbers that belong together. */
+    /** Returns the hash of a pair of numbers. */
     public static long hash(long first, long second) {
         return Mixing.mix(first * 31 + Mixing.mix(second));
     }

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A run in a process of its own, so that no run warms up another one or inherits its heap. Immutable.
+ * A run in its own process, so that no run warms up another or inherits its heap. Immutable.
  *
- * @param command how the process is started that runs; workload, variant, scale and directory are put behind it
- * @param preparation how one is started that makes what the run reads, likewise; empty if nothing is needed
- * @param archived whether it starts from a {@link ClassArchive}
+ * @param command starts the measured process; workload, variant, scale and directory are appended
+ * @param preparation starts the process that generates the input, with the same arguments; empty if not needed
+ * @param archived whether the process starts from a {@link ClassArchive}
  */
 record ForkedRun(List<String> command, List<String> preparation, boolean archived) {
 
     private static final double NANOS = 1e9;
 
-    /** What {@code bin/evenkeel} gives every JVM. */
+    /** The options that {@code bin/evenkeel} passes to every JVM. */
     private static final List<String> COMPILING = List.of(
             "-XX:CompileThresholdScaling=3",
             "-XX:FreqInlineSize=150",
@@ -37,18 +37,18 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-XX:MetaspaceSize=128m",
             "-Dio.netty.jfr.enabled=false");
 
-    /** What it gives a JVM whose heap is larger than that. */
+    /** The options that the launcher adds if the heap is larger than {@code LARGE_HEAP}. */
     private static final List<String> YOUNG =
             List.of("-XX:MaxNewSize=128m", "-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1");
 
     private static final ByteSize LARGE_HEAP = ByteSize.ofMib(384);
 
-    /** What it gives one where Linux says in this file that there are huge pages. */
+    /** The option that the launcher adds if {@code HUGE_PAGES_MODES} shows that Linux offers huge pages. */
     private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
 
     private static final Path HUGE_PAGES_MODES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-    /** Where the launcher says how to log. */
+    /** The property in which the launcher sets the logging configuration. */
     private static final String LOGGING = "logback.configurationFile";
 
     ForkedRun {
@@ -56,7 +56,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         preparation = List.copyOf(preparation);
     }
 
-    /** Runs of this engine, from the class path of this process, with the options that its launcher gives. */
+    /** Returns a run of this engine, with the class path of this process and the launcher's JVM options. */
     static ForkedRun ofEvenkeel(String engine, String heap, List<String> jvmOptions) throws IOException {
         List<String> options = new ArrayList<>(COMPILING);
         if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
@@ -78,10 +78,10 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     }
 
     /**
-     * The beginning of a command line.
+     * Returns the start of a command line.
      *
-     * @param heap of the JVM
-     * @param memory what the engine may take in all, the heap included
+     * @param heap the JVM's heap size
+     * @param memory the engine's total memory limit, including the heap
      */
     static List<String> java(String heap, String memory, List<String> jvmOptions, String classPath) {
         List<String> command = new ArrayList<>();
@@ -95,7 +95,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         return command;
     }
 
-    /** Makes what runs read, unless it is there. */
+    /** Generates the input unless it exists. */
     void prepare(RunRequest request, PrintStream log) throws IOException, InterruptedException {
         if (!preparation.isEmpty()) {
             log.println(run(preparation, request, log));
@@ -108,10 +108,10 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     }
 
     /**
-     * Starts it, waits and measures.
+     * Starts the process, waits for it and returns the measurement.
      *
-     * @param log gets what the process says, but its last line
-     * @throws IOException if it fails, with what it said last
+     * @param log receives the output of the process, except its last line
+     * @throws IOException if the process fails; the message includes its last line
      */
     Measurement measure(RunRequest request, PrintStream log) throws IOException, InterruptedException {
         try {
@@ -124,7 +124,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         }
     }
 
-    /** Gives the last line that the process said. */
+    /** Returns the last line that the process printed. */
     private static String run(List<String> command, RunRequest request, PrintStream log)
             throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(command);

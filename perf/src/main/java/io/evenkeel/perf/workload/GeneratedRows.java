@@ -2,7 +2,7 @@ package io.evenkeel.perf.workload;
 
 import java.nio.charset.StandardCharsets;
 
-/** What stands in the records of the workloads, each a function of the record's number. Stateless. */
+/** The field values of the workloads' records, each a function of the record number. Stateless. */
 public final class GeneratedRows {
 
     /** Length of {@link #body}. */
@@ -14,22 +14,22 @@ public final class GeneratedRows {
 
     private GeneratedRows() {}
 
-    /** A number of 20 bits to add up. */
+    /** Returns a 20-bit value to sum. */
     public static long value(long record) {
         return (record * 0x9E3779B97F4A7C15L) >>> 44;
     }
 
-    /** What the record is sorted by. */
+    /** Returns the record's sort key. */
     public static long sortKey(long record) {
         return Mixing.mix(record ^ 0x5bd1e995L);
     }
 
-    /** What a row of the smaller side of a join says about its key. */
+    /** Returns the value for a key on the smaller side of a join. */
     public static long attribute(long rank) {
         return rank % 1000;
     }
 
-    /** Ninety bytes: the record's number in 32 hexadecimal digits, letters four times each, the end of a line. */
+    /** Returns 90 bytes: the record number in 32 hexadecimal digits, letters repeated four times, and a line ending. */
     public static byte[] body(long record) {
         byte[] body = new byte[BODY_BYTES];
         for (int i = 0; i < DIGITS / 2; i++) {
@@ -51,7 +51,7 @@ public final class GeneratedRows {
         return body;
     }
 
-    /** The word of a rank: frequent words are short. */
+    /** Returns the word of a frequency rank; frequent words are short. */
     public static String word(int rank) {
         long mixed = Mixing.mix(rank * 31L + 5);
         int length = rank < 200 ? 1 + (int) (mixed & 3) : 3 + (int) ((mixed & 7) + (mixed >>> 3 & 3));

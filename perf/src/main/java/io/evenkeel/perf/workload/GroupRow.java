@@ -3,9 +3,9 @@ package io.evenkeel.perf.workload;
 import java.io.Serializable;
 
 /**
- * A row of the table that is grouped, as in the questions of h2o.ai's db-benchmark: three texts and three numbers to group by,
- * of which {@code id3} and {@code id6} have a value for a hundred rows and the others a hundred values in all; three to
- * calculate with. Immutable.
+ * A row of the table for the group-by queries of h2o.ai's db-benchmark. It has three string and three integer grouping
+ * columns, and three value columns. {@code id3} and {@code id6} have one distinct value per hundred rows; the other
+ * grouping columns have a hundred distinct values. Immutable.
  */
 public record GroupRow(String id1, String id2, String id3, int id4, int id5, int id6, int v1, int v2, double v3)
         implements Serializable {
@@ -13,10 +13,10 @@ public record GroupRow(String id1, String id2, String id3, int id4, int id5, int
     private static final int FEW = 100;
     private static final int COLUMNS = 9;
 
-    /** What {@code v3} is a multiple of one part of, so that its sums are exact in every order. */
+    /** {@code v3} is a multiple of 1/PARTS, so that its sums are exact in any order. */
     private static final int PARTS = 64;
 
-    /** The row of this number in a table of so many. */
+    /** Returns row number {@code row} of a table with {@code rows} rows. */
     static GroupRow of(long row, long rows) {
         long many = Math.max(1, rows / FEW);
         return new GroupRow(
@@ -31,7 +31,7 @@ public record GroupRow(String id1, String id2, String id3, int id4, int id5, int
                 (double) number(row, 8, FEW * PARTS) / PARTS);
     }
 
-    /** The row that these fields say. */
+    /** Returns the row parsed from these fields. */
     public static GroupRow of(Fields fields) {
         return new GroupRow(
                 fields.text(0),
@@ -45,7 +45,7 @@ public record GroupRow(String id1, String id2, String id3, int id4, int id5, int
                 fields.number(8));
     }
 
-    /** From 1 to {@code most}. */
+    /** Returns a number from 1 to {@code most}. */
     private static long number(long row, int column, long most) {
         return 1 + Mixing.below(Mixing.mix(row * COLUMNS + column), most);
     }

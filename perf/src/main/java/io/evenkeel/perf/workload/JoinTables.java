@@ -3,13 +3,13 @@ package io.evenkeel.perf.workload;
 import java.io.Serializable;
 
 /**
- * The tables that are joined, as in the questions of h2o.ai's db-benchmark: a table of facts, and three that have a row for
- * each of few, some and as many keys as there are facts. Of the keys on either side nine tenths are on the other one, too.
- * Stateless.
+ * The tables for the join queries of h2o.ai's db-benchmark: a fact table and three tables with one row per key, with
+ * few keys, some keys, and as many keys as there are facts. Nine tenths of the keys on either side also occur on the
+ * other. Stateless.
  */
 public final class JoinTables {
 
-    /** What the numbers to add up are a multiple of one part of, so that their sums are exact in every order. */
+    /** Summed values are multiples of 1/PARTS, so that their sums are exact in any order. */
     private static final int PARTS = 64;
 
     private static final long FACTS_PER_SMALL = 1_000_000;
@@ -18,17 +18,17 @@ public final class JoinTables {
 
     private JoinTables() {}
 
-    /** How many keys the small table has. */
+    /** Returns the number of keys in the small table. */
     static long small(long facts) {
         return Math.max(FEWEST, facts / FACTS_PER_SMALL);
     }
 
-    /** How many keys the medium table has. */
+    /** Returns the number of keys in the medium table. */
     static long medium(long facts) {
         return Math.max(FEWEST, facts / FACTS_PER_MEDIUM);
     }
 
-    /** A row of the table of facts: three keys, as numbers and as texts. */
+    /** A row of the fact table: three keys, as integers and as strings. */
     public record Fact(int id1, int id2, int id3, String id4, String id5, String id6, double v1)
             implements Serializable {
 
@@ -39,7 +39,7 @@ public final class JoinTables {
             return new Fact(id1, id2, id3, "id" + id1, "id" + id2, "id" + id3, number(3 * row + 2));
         }
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Fact of(Fields fields) {
             return new Fact(
                     fields.whole(0),
@@ -60,7 +60,7 @@ public final class JoinTables {
             return new Small(id1, "id" + id1, number(-1 - 3 * row));
         }
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Small of(Fields fields) {
             return new Small(fields.whole(0), fields.text(1), fields.number(2));
         }
@@ -75,7 +75,7 @@ public final class JoinTables {
             return new Medium(id1, id2, "id" + id1, "id" + id2, number(-2 - 3 * row));
         }
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Medium of(Fields fields) {
             return new Medium(fields.whole(0), fields.whole(1), fields.text(2), fields.text(3), fields.number(4));
         }
@@ -92,7 +92,7 @@ public final class JoinTables {
             return new Big(id1, id2, id3, "id" + id1, "id" + id2, "id" + id3, number(-3 - 3 * row));
         }
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Big of(Fields fields) {
             return new Big(
                     fields.whole(0),
@@ -105,7 +105,7 @@ public final class JoinTables {
         }
     }
 
-    /** The key of a row of a smaller table, each once in no order: the last tenth are keys that no fact has. */
+    /** Returns the key of a dimension row. Keys are unique and unordered; the highest tenth match no fact. */
     private static int key(long row, long keys) {
         long place = Mixing.permuted(row, keys);
         return (int) (1 + (place < keys - keys / 10 ? place : place + keys / 10));

@@ -14,7 +14,7 @@ final class JoinWorkload implements Workload {
 
     private static final int SALTS = 8;
 
-    /** A key that is spread by hand. */
+    /** A manually salted key. */
     record SaltedKey(long key, int salt) {}
 
     @Override
@@ -37,7 +37,7 @@ final class JoinWorkload implements Workload {
         return List.of("shuffle-auto", "shuffle-naive", "broadcast", "salted", "big-auto", "big-naive");
     }
 
-    /** What is naive takes the partitions as they fall. */
+    /** The naive variants run without skew mitigation. */
     @Override
     public Map<String, String> settings(String variant) {
         if (!variant.endsWith("-naive")) {
@@ -80,7 +80,7 @@ final class JoinWorkload implements Workload {
         });
     }
 
-    /** What a user writes by hand: salts on one side, copies of the other. */
+    /** Returns the join as a user would salt it manually: one side is salted, the other replicated. */
     private static Dataset<Long> salted(KeyedDataset<Long, Long> facts, KeyedDataset<Long, Long> dimensions) {
         return facts.keyBy(fact -> new SaltedKey(fact.key(), (int) (Mixing.mix(fact.value()) & (SALTS - 1))))
                 .mapValues(fact -> fact.value())

@@ -7,13 +7,13 @@ import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * What was measured of a run: one line of JSON. Seconds, megabytes of 2^20 bytes. Immutable.
+ * The measurements of a run, stored as one line of JSON. Units are seconds and megabytes of 2^20 bytes. Immutable.
  *
- * @param job the seconds of the job alone, without the start of the process
- * @param wall the seconds of the whole process, from its start to its end
- * @param maxOverMedianTask records in and out of the largest task by the median, in the least level stage
- * @param unmeasured the seconds in which the result was only checked; no other time has them
- * @param parts the seconds of parts of the job by their names, in the order in which they were done
+ * @param job the time of the job alone, without process startup
+ * @param wall the time of the whole process, from start to exit
+ * @param maxOverMedianTask input plus output records of the largest task over the median, in the most skewed stage
+ * @param unmeasured the time spent verifying the result, which all other times exclude
+ * @param parts the times of the job's parts by name, in execution order
  */
 public record Measurement(
         String workload,
@@ -39,7 +39,7 @@ public record Measurement(
         parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     }
 
-    /** Of a process that took so many seconds. */
+    /** Returns a copy with the wall time of a process that ran for {@code seconds}. */
     Measurement ofProcess(double seconds) {
         return new Measurement(
                 workload,
@@ -66,7 +66,7 @@ public record Measurement(
         return JsonLine.write(this::writeTo);
     }
 
-    /** Writes its properties into an object that is open. */
+    /** Writes the properties into an open JSON object. */
     void writeTo(JsonGenerator json) {
         json.writeStringProperty("workload", workload);
         json.writeStringProperty("variant", variant);
@@ -97,9 +97,9 @@ public record Measurement(
     }
 
     /**
-     * Reads what {@link #toJson} wrote.
+     * Parses the output of {@link #toJson}.
      *
-     * @throws IOException if the line is something else
+     * @throws IOException if the line is not a measurement
      */
     static Measurement ofJson(String line) throws IOException {
         try {
@@ -110,7 +110,7 @@ public record Measurement(
     }
 
     /**
-     * Takes the properties that {@link #writeTo} wrote, among others.
+     * Reads the properties that {@link #writeTo} wrote and ignores others.
      *
      * @throws IllegalArgumentException if one is missing
      */

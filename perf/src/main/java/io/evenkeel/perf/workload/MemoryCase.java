@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Jobs whose data is far larger than a small heap, each with its right result, counted without the engine. Sizes are for
- * a heap of 512 MB; a scale makes them smaller.
+ * Jobs whose data is far larger than a small heap, each with an expected result computed without the engine. Sizes are
+ * for a heap of 512 MB; a scale reduces them.
  */
 enum MemoryCase {
 
-    /** Counts words, of which ten million are distinct; a tenth of them come often. */
+    /** Counts ten million distinct words, a tenth of which are frequent. */
     WORDS("word count, 10 M distinct words") {
         @Override
         Digest run(EngineSession session, double scale) {
@@ -40,7 +40,7 @@ enum MemoryCase {
         }
     },
 
-    /** Sorts two gigabytes; that the rows are in order, within partitions and across them, is part of the result. */
+    /** Sorts two gigabytes and verifies the order within and across partitions. */
     SORT("sort of 2 GB") {
         @Override
         Digest run(EngineSession session, double scale) {
@@ -74,7 +74,7 @@ enum MemoryCase {
         }
     },
 
-    /** Groups values of a thousand bytes, of which one key has a gigabyte, and reads each group twice. */
+    /** Groups 1000-byte values, with one gigabyte under a single key, and reads each group twice. */
     GROUP("groupByKey, one group of twice the heap") {
         @Override
         Digest run(EngineSession session, double scale) {
@@ -121,7 +121,7 @@ enum MemoryCase {
         }
     },
 
-    /** Joins a gigabyte and a half, four rows a key, with as much, two rows a key, half of which match. */
+    /** Joins 1.5 GB with four rows per key to as much with two rows per key, half of which match. */
     JOIN("join, each side of three times the heap") {
         @Override
         Digest run(EngineSession session, double scale) {
@@ -159,7 +159,7 @@ enum MemoryCase {
         }
     },
 
-    /** Makes sixty million longs distinct, of which fifty million are. */
+    /** Deduplicates sixty million longs, of which fifty million are distinct. */
     DISTINCT("distinct of 50 M longs") {
         @Override
         Digest run(EngineSession session, double scale) {
@@ -229,7 +229,7 @@ enum MemoryCase {
         }
     }
 
-    /** What a group is compared by. */
+    /** The checksum of a group. */
     record Group(long key, long rows, long hash) {
 
         static Group of(long key, Iterable<byte[]> values) {
@@ -256,14 +256,14 @@ enum MemoryCase {
     /** Runs the job. */
     abstract Digest run(EngineSession session, double scale);
 
-    /** What is right, from a plain loop. */
+    /** Returns the expected result, computed by a simple loop. */
     abstract Digest expected(double scale);
 
     private static long scaled(long usual, double scale) {
         return Math.max(1000, Math.round(usual * scale));
     }
 
-    /** A word of its own for each rank. */
+    /** Returns a unique word for each rank. */
     private static String word(long rank) {
         return Long.toHexString(Mixing.mix(rank));
     }

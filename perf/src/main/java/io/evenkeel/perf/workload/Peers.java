@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The other engines: programs of the nested module {@code perf/peers}, which is built by its profile only. Stateless.
- */
+/** The other engines: programs in the nested module {@code perf/peers}, which only its profile builds. Stateless. */
 final class Peers {
 
-    /** What they are called. */
+    /** The engine names. */
     static final List<String> NAMES = List.of("spark-rdd", "spark-sql", "duckdb", "streams", "plain");
 
     private static final String PROCESS = "io.evenkeel.perf.peers.PeerProcess";
@@ -25,10 +23,10 @@ final class Peers {
     private Peers() {}
 
     /**
-     * Runs of an engine.
+     * Returns a forked run of an engine.
      *
-     * @param memory what it may take
-     * @throws IllegalArgumentException if there is none of that name
+     * @param memory the engine's memory limit
+     * @throws IllegalArgumentException if no engine has that name
      * @throws IOException if the module is not built
      */
     static ForkedRun forked(String engine, String memory, List<String> jvmOptions) throws IOException {
@@ -76,7 +74,7 @@ final class Peers {
         }
     }
 
-    /** The module's directory, found from where the classes of this one lie. */
+    /** Returns the module's directory, found from the location of this module's classes. */
     private static Path directory() throws IOException {
         try {
             Path place = Path.of(Peers.class

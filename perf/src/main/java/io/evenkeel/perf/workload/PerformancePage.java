@@ -81,10 +81,10 @@ final class PerformancePage {
 
     private PerformancePage() {}
 
-    /** A row of the table: what was run with which memory at which size. */
+    /** A table row: the workload and variant, with the memory and scale of the run. */
     private record Case(String workload, String variant, String heap, double scale) implements Comparable<Case> {
 
-        /** W10 comes behind W9. */
+        /** Sorts W10 after W9. */
         @Override
         public int compareTo(Case other) {
             int lengths = Integer.compare(workload.length(), other.workload.length());
@@ -108,7 +108,7 @@ final class PerformancePage {
         }
     }
 
-    /** What stands below the recorded runs on a page, and stays there. */
+    /** Returns the part of a page below the recorded runs, which is preserved. */
     static String writtenByHand(String page) {
         int start = page.indexOf(BY_HAND);
         return start < 0 ? "" : page.substring(start);
@@ -209,13 +209,13 @@ final class PerformancePage {
     }
 
     /**
-     * A row of a table with a column for each engine.
+     * A table row with a column for each engine.
      *
-     * @param part which part of the runs it is about; empty for the whole
+     * @param part the part of the runs that it covers; empty for the whole run
      */
     private record Row(Case of, String part, Map<String, List<Measurement>> byEngine) {
 
-        /** NaN if the engine has not run. */
+        /** Returns the median time, or NaN if the engine has not run. */
         double seconds(String engine) {
             List<Measurement> runs = byEngine.get(engine);
             if (runs == null) {
@@ -230,7 +230,7 @@ final class PerformancePage {
         }
     }
 
-    /** Takes a figure of an engine out of a row. */
+    /** Extracts an engine's figure from a row. */
     private interface Figure {
         double of(Row row, String engine);
     }
@@ -288,7 +288,7 @@ final class PerformancePage {
         });
     }
 
-    /** Of how many runs of each engine the medians are, such as {@code 3} or {@code 2 to 3}. */
+    /** Returns the number of runs per engine that the medians are based on, such as {@code 3} or {@code 2 to 3}. */
     private static String runs(Collection<List<Measurement>> ofEngines) {
         if (ofEngines.isEmpty()) {
             return "0";
@@ -297,7 +297,7 @@ final class PerformancePage {
         return runs.getMin() == runs.getMax() ? String.valueOf(runs.getMin()) : runs.getMin() + " to " + runs.getMax();
     }
 
-    /** Microseconds for each record that is read; empty where the input is not counted in records. */
+    /** Returns the microseconds per input record; empty if the input is not counted in records. */
     private static String perRecord(Case each, Medians medians) {
         RunRequest request = new RunRequest(each.workload, each.variant, each.scale, Path.of(""));
         return request.isOfText() || each.isEveryday()
@@ -305,7 +305,7 @@ final class PerformancePage {
                 : String.format(Locale.ROOT, "%.3f", medians.wall() * MICROS / request.records());
     }
 
-    /** A line for each memory, size and other engine that has run with these. */
+    /** Appends a line for each combination of memory, size and other engine that has run. */
     private static void ratios(StringBuilder page, List<Row> rows, String name) {
         Map<String, DoubleSummaryStatistics> logs = new TreeMap<>();
         for (Row row : rows) {

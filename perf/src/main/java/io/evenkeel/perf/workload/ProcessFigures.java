@@ -7,17 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What this process took so far. Stateless. */
+/** The resource usage of this process so far. Stateless. */
 final class ProcessFigures {
 
     private static final double NANOS = 1e9;
 
-    /** The unit of times that Linux tells, in a second. */
+    /** Clock ticks per second in the times that Linux reports. */
     private static final double TICKS = 100;
 
     private ProcessFigures() {}
 
-    /** Of this process, and on Linux also of those that it started and that have ended. */
+    /** Returns the CPU time of this process, on Linux including its terminated children. */
     static double cpuSeconds() throws IOException {
         return ProcessHandle.current()
                         .info()
@@ -27,7 +27,7 @@ final class ProcessFigures {
                 + endedSeconds();
     }
 
-    /** The fields cutime and cstime of proc(5), behind a name that ends with the last bracket. */
+    /** Returns cutime plus cstime of proc(5). Fields are counted after the name, which ends at the last parenthesis. */
     private static double endedSeconds() throws IOException {
         Path stat = Path.of("/proc/self/stat");
         if (!Files.isReadable(stat)) {
@@ -45,7 +45,7 @@ final class ProcessFigures {
                 / 1000.0;
     }
 
-    /** The most memory the process held, as Linux tells it; 0 elsewhere. */
+    /** Returns the peak resident set size as reported by Linux; 0 on other systems. */
     static double peakRssMegabytes() throws IOException {
         Path status = Path.of("/proc/self/status");
         if (!Files.isReadable(status)) {

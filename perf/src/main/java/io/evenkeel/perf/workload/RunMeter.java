@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * Measures the one run of a process, whichever engine it is: time, processor time, memory, garbage collection. What only
- * checks the result is left out. Confined to one thread.
+ * Measures the single run of a process, for any engine: wall time, CPU time, memory and garbage collection. Result
+ * verification is excluded. Confined to one thread.
  */
 public final class RunMeter {
 
-    /** Tells the process what it was given; what a JVM counts as its heap is a little less. */
+    /** Passes the configured memory size to the process; the heap size that the JVM reports is slightly smaller. */
     static final String HEAP_PROPERTY = "perf.heap";
 
     private static final double NANOS = 1e9;
@@ -34,12 +34,12 @@ public final class RunMeter {
         this.version = version;
     }
 
-    /** Begins with the job, when the process has just started. */
+    /** Starts measuring the job, right after the process has started. */
     public static RunMeter start(RunRequest request, String engine, String version) {
         return new RunMeter(request, engine, version);
     }
 
-    /** Does what is no part of the job, such as reading back what it wrote; its time does not count. */
+    /** Runs untimed work that is not part of the job, such as reading back its output. */
     public <T> T unmeasured(Callable<T> check) throws Exception {
         double cpu = ProcessFigures.cpuSeconds();
         long begin = System.nanoTime();
@@ -51,7 +51,7 @@ public final class RunMeter {
         }
     }
 
-    /** Does a part of the job whose seconds are reported by its name, too. */
+    /** Runs a part of the job and also records its time under its name. */
     public <T> T part(String name, Callable<T> work) throws Exception {
         double unmeasuredBefore = unmeasured;
         long begin = System.nanoTime();
@@ -60,19 +60,19 @@ public final class RunMeter {
         return result;
     }
 
-    /** The job is done; what follows only ends the process. */
+    /** Marks the end of the job; only process shutdown follows. */
     public void jobIsDone() {
         job = (System.nanoTime() - start) / NANOS - unmeasured;
     }
 
-    /** What an engine that counts them says of its tasks: megabytes, and the largest task by the median. */
+    /** Records task metrics, if the engine has them: megabytes, and the ratio of the largest task to the median. */
     public void tasks(double shuffleMegabytes, double spillMegabytes, double largestOverMedian) {
         shuffle = shuffleMegabytes;
         spill = spillMegabytes;
         maxOverMedian = largestOverMedian;
     }
 
-    /** What was measured, but for the time of the whole process, which only its parent knows. */
+    /** Returns the measurement, without the wall time of the process, which only its parent knows. */
     public Measurement finish(Digest result) throws IOException {
         return new Measurement(
                 request.workload(),

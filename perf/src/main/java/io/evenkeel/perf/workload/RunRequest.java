@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * One run of a workload, and the sizes of its data, which are the same for every engine. Immutable.
+ * One run of a workload and its data sizes, which are the same for every engine. Immutable.
  *
- * @param workload which, such as {@code W2}
- * @param variant of its variants, such as {@code hot50}
- * @param scale times the usual number of records
- * @param directory where inputs are kept and outputs are written
+ * @param workload the workload's name, such as {@code W2}
+ * @param variant the workload's variant, such as {@code hot50}
+ * @param scale the factor applied to the default record count
+ * @param directory the directory for inputs and outputs
  */
 public record RunRequest(String workload, String variant, double scale, Path directory) {
 
@@ -23,7 +23,7 @@ public record RunRequest(String workload, String variant, double scale, Path dir
     private static final long TEXT_BYTES = 1_000_000_000;
     private static final long TINY_TEXT_BYTES = 1_000;
 
-    /** How many pairs, rows or facts there are. */
+    /** Returns the number of pairs, rows or facts. */
     public long records() {
         return scaled(
                 switch (workload) {
@@ -35,23 +35,23 @@ public record RunRequest(String workload, String variant, double scale, Path dir
                 });
     }
 
-    /** Whether the input is a text of so many bytes, not so many records. */
+    /** Returns whether the input is a text sized in bytes instead of records. */
     boolean isOfText() {
         return workload.equals("W1") || workload.equals("W8");
     }
 
-    /** How long the text of a word count is. */
+    /** Returns the size of the word count input. */
     public long textBytes() {
         return scaled(workload.equals("W8") ? TINY_TEXT_BYTES : TEXT_BYTES);
     }
 
-    /** How many dimensions facts are joined with, whatever the scale. */
+    /** Returns the number of dimension rows that facts are joined with, independent of the scale. */
     public long dimensions() {
         return isBigJoin() ? MANY_DIMENSIONS : DIMENSIONS;
     }
 
     /**
-     * How keys are drawn.
+     * Returns the key distribution.
      *
      * @throws IllegalArgumentException if the workload has no keys
      */
@@ -66,7 +66,10 @@ public record RunRequest(String workload, String variant, double scale, Path dir
         return variant.startsWith("big-");
     }
 
-    /** Where a table of so many records lies: a directory of Parquet files where the variant is called so, else one of CSV. */
+    /**
+     * Returns the path of a table with this run's record count: a directory of Parquet files for the variant
+     * {@code parquet}, otherwise of CSV files.
+     */
     public Path table(String name) {
         return directory.resolve(name + "-" + records() + (variant.equals("parquet") ? ".parquet" : ".csv"));
     }

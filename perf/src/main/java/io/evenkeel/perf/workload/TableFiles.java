@@ -12,20 +12,20 @@ import java.nio.file.StandardCopyOption;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The tables that runs read: one file of CSV, or a directory of Parquet files, as the variant says. Stateless. */
+/** The input tables of runs: one CSV file or a directory of Parquet files, depending on the variant. Stateless. */
 final class TableFiles {
 
     private static final String PARQUET = "parquet";
 
     private TableFiles() {}
 
-    /** Writes a table, unless it is there. */
+    /** Writes a table unless it exists. */
     static <R> void make(RunRequest request, String table, Class<R> type, Function<EngineSession, Dataset<R>> rows)
             throws IOException {
         make(request, table, type, rows, writer -> writer);
     }
 
-    /** Likewise, with CSV as {@code options} says. */
+    /** Writes a table unless it exists, applying {@code options} to the CSV writer. */
     static <R> void make(
             RunRequest request,
             String table,

@@ -7,19 +7,19 @@ import io.evenkeel.perf.workload.TpchTables.Order;
 import java.io.Serializable;
 import java.time.LocalDate;
 
-/** What the questions of TPC-H group by and give, for all programs that have records. Stateless. */
+/** Grouping keys and result rows of the TPC-H queries, shared by all programs that use records. Stateless. */
 public final class TpchRows {
 
     private TpchRows() {}
 
-    /** By what question 1 groups. */
+    /** The grouping key of query 1. */
     public record Status(String returnflag, String linestatus) implements Serializable {}
 
-    /** What question 1 adds up, from which the means follow. */
+    /** The sums of query 1, from which the averages are derived. */
     public record Totals(double quantity, double price, double discounted, double charge, double discount, long count)
             implements Serializable {
 
-        /** Of one line. */
+        /** Returns the totals of one line item. */
         public static Totals of(Lineitem line) {
             double discounted = revenue(line);
             return new Totals(
@@ -41,7 +41,7 @@ public final class TpchRows {
                     count + other.count);
         }
 
-        /** The columns of question 1. */
+        /** Returns the hash of a result row of query 1. */
         public static long hash(Status status, Totals totals) {
             return Digest.hashOf(
                     status.returnflag(),
@@ -57,7 +57,7 @@ public final class TpchRows {
         }
     }
 
-    /** A row of question 3. */
+    /** A row of query 3. */
     public record Unshipped(int orderkey, LocalDate orderdate, int shippriority) implements Serializable {
 
         public static Unshipped of(Order order) {
@@ -65,7 +65,7 @@ public final class TpchRows {
         }
     }
 
-    /** A customer of question 10. */
+    /** A customer of query 10. */
     public record Returner(
             int custkey, String name, double acctbal, String phone, int nationkey, String address, String comment)
             implements Serializable {
@@ -82,7 +82,7 @@ public final class TpchRows {
         }
     }
 
-    /** How many orders of question 12 are urgent, and how many not. */
+    /** The counts of urgent and other orders in query 12. */
     public record Urgency(long high, long low) implements Serializable {
 
         public static Urgency of(String priority) {
@@ -95,12 +95,12 @@ public final class TpchRows {
         }
     }
 
-    /** A row of question 18. */
+    /** A row of query 18. */
     public record LargeOrder(
             String name, int custkey, int orderkey, LocalDate orderdate, double totalprice, double quantity)
             implements Serializable {
 
-        /** The dearest first. */
+        /** Highest total price first. */
         public static final SerializableComparator<LargeOrder> ORDER = SerializableComparator.comparing(
                         LargeOrder::totalprice)
                 .reversed()
@@ -111,12 +111,12 @@ public final class TpchRows {
         }
     }
 
-    /** What is paid for a line, without tax. */
+    /** Returns the discounted price of a line item, without tax. */
     public static double revenue(Lineitem line) {
         return line.extendedprice() * (1 - line.discount());
     }
 
-    /** Whether a date is in a year of this first day, or in as many months from it. */
+    /** Returns whether a date is within {@code months} months starting at {@code first}. */
     public static boolean isWithin(LocalDate date, LocalDate first, int months) {
         return !date.isBefore(first) && date.isBefore(first.plusMonths(months));
     }

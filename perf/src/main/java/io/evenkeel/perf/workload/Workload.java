@@ -5,36 +5,36 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A job that is measured as a whole, written as a user would write it. Stateless. */
+/** An end-to-end benchmark job, written as a user would write it. Stateless. */
 interface Workload {
 
-    /** As many partitions as the other engines have. */
+    /** The same partition count as the other engines use. */
     Map<String, String> PARTITIONS = Map.of("evenkeel.default.parallelism", "16");
 
-    /** What it is called on the command line. */
+    /** Returns its name on the command line. */
     String name();
 
     /** Returns its short name in reports. */
     String title();
 
-    /** One line that says what it does. */
+    /** Returns a one-line description. */
     String summary();
 
-    /** The variants there are; the first is the usual one. */
+    /** Returns the variants; the first is the default. */
     List<String> variants();
 
-    /** Makes what the run reads, which is not measured. */
+    /** Generates the input. Not measured. */
     default void prepare(RunRequest request) throws IOException {}
 
-    /** What a variant sets, besides what every run has. */
+    /** Returns the settings that a variant adds to those of every run. */
     default Map<String, String> settings(String variant) {
         return PARTITIONS;
     }
 
     /**
-     * Runs it; gives what its result is compared by.
+     * Runs the job and returns the digest of its result.
      *
-     * @param meter is told what only checks the result
+     * @param meter is notified of work that only verifies the result
      */
     Digest run(EngineSession session, RunRequest request, RunMeter meter) throws Exception;
 }

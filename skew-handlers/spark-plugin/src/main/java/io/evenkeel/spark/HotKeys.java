@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells which keys make a job of Apache Spark skewed, what that costs and what helps. The job need not know of it:
+ * Reports which keys skew an Apache Spark job, the cost of the skew and its remedies. The job needs no change:
  * {@code --jars evenkeel-spark-VERSION.jar --conf spark.plugins=io.evenkeel.spark.HotKeys}.
  *
- * <p>This class alone is built for Java 8, so that an older Java than the rest needs leaves the job as it is.
+ * <p>Only this class is compiled for Java 8, so that a job on a Java too old for the rest runs unchanged.
  */
 public final class HotKeys implements SparkPlugin {
 
-    /** For Spark. */
+    /** Called by Spark. */
     public HotKeys() {}
 
     @Override
@@ -27,7 +27,10 @@ public final class HotKeys implements SparkPlugin {
         return (ExecutorPlugin) side("io.evenkeel.internal.skew.spark.ExecutorSide");
     }
 
-    /** One of the two, by name, since an old Java can't read its class; null leaves the job without the plugin. */
+    /**
+     * Returns the driver or executor part, loaded by name since an old Java can't read its class. Null runs the job
+     * without the plugin.
+     */
     private static @Nullable Object side(String name) {
         try {
             return Class.forName(name).getConstructor().newInstance();

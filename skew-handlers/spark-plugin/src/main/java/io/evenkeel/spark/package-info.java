@@ -1,4 +1,4 @@
-/** What Apache Spark loads by name, for jobs that know nothing of this engine. */
+/** Entry points that Apache Spark loads by name, for jobs that do not depend on this engine. */
 @NullMarked
 package io.evenkeel.spark;
 

@@ -2,7 +2,7 @@ package io.evenkeel.perf.peers;
 
 import io.evenkeel.perf.workload.Digest;
 
-/** Keys with two numbers each, in arrays with open addressing. Confined to one thread. */
+/** An open-addressing hash table from a long key to two longs. Confined to one thread. */
 final class LongTable {
 
     private static final long SCATTER = 0x9E3779B97F4A7C15L;
@@ -26,7 +26,7 @@ final class LongTable {
         mask = capacity - 1;
     }
 
-    /** Where a key is, or would be. */
+    /** Returns the slot of a key, or the free slot where it would be inserted. */
     private int slot(long key) {
         int slot = (int) ((key * SCATTER) >>> 32) & mask;
         while (used[slot] && keys[slot] != key) {
@@ -35,7 +35,7 @@ final class LongTable {
         return slot;
     }
 
-    /** Adds to the first number, and makes the second as large. */
+    /** Adds {@code amount} to the first number, and raises the second to at least {@code value}. */
     void add(long key, long amount, long value) {
         int slot = slot(key);
         if (used[slot]) {
@@ -69,13 +69,13 @@ final class LongTable {
         }
     }
 
-    /** The first number of a key, or -1 if it is not there. */
+    /** Returns the first number of a key, or -1 if the key is absent. */
     long first(long key) {
         int slot = slot(key);
         return used[slot] ? first[slot] : -1;
     }
 
-    /** What an entry is hashed by. */
+    /** Hashes an entry for the digest. */
     interface Hash {
         long of(long key, long first, long second);
     }

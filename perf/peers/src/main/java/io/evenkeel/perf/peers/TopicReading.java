@@ -27,8 +27,8 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 
 /**
- * Reads a topic by a loop around Kafka's consumer, by this engine and by Spark, each in a process of its own, in turns:
- * {@code TopicReading HOST:PORT RECORDS ROUNDS}. Stateless.
+ * Reads a topic with a loop around Kafka's consumer, with this engine and with Spark, alternating and each in its own
+ * process: {@code TopicReading HOST:PORT RECORDS ROUNDS}. Stateless.
  */
 public final class TopicReading {
 
@@ -38,7 +38,7 @@ public final class TopicReading {
 
     private TopicReading() {}
 
-    /** How many records there were, and how many bytes their values have. */
+    /** The record count and the total bytes of the values. */
     private record Total(long records, long bytes) {}
 
     public static void main(String[] arguments) throws Exception {
@@ -117,7 +117,7 @@ public final class TopicReading {
                 cpu,
                 total.records() / seconds / 1e6,
                 total.records() / cpu / 1e6);
-        System.exit(0); // Spark leaves threads behind
+        System.exit(0); // Spark leaves threads running
     }
 
     private static Total loop(String bootstrap, String topic) {

@@ -33,7 +33,7 @@ final class LoggedApplications implements Applications {
     /** How many bytes of logs one request for the list may read to find failed jobs. */
     private static final long SCAN_BYTES = 8 << 20;
 
-    /** How large a log was, and when it was written last. */
+    /** The size and modification time of a log. */
     private record State(long bytes, long millis) {}
 
     /** @param failedJobs -1 until the whole log was read */

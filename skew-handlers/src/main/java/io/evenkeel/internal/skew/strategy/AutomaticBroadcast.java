@@ -17,7 +17,9 @@ record AutomaticBroadcast(Configuration configuration, int slots, long heapBytes
     /** Sides that differ by less are shuffled as fast. */
     private static final int MIN_RATIO = 8;
 
-    /** The default limits give way to those of the heap if each slot would shuffle this many times the files of the build side. */
+    /**
+     * Heap-based limits replace the defaults if each slot would shuffle this multiple of the build side's file size.
+     */
     private static final int MIN_RATIO_PER_SLOT = 4;
 
     /** The driver holds a side several times over: as results, as a hash table, and serialized. */

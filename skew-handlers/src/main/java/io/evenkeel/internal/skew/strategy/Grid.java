@@ -4,13 +4,13 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * How the rows of one key are spread in a join: the left ones over rows of a grid, the right ones over its columns. A
- * left row is copied to all cells of its line, a right one to all of its column, so that every pair is joined in one
- * cell. Immutable.
+ * The grid over which a join spreads the rows of one key: left rows over its lines, right rows over its columns. A left
+ * row is replicated to all cells of its line and a right row to all cells of its column, so that every pair is joined
+ * in one cell. Immutable.
  *
- * @param lines over how many parts the left rows are spread; with 1, right rows are not copied
- * @param columns over how many parts the right rows are spread; with 1, left rows are not copied
- * @param reducers where each cell goes, each to another reducer; empty if cells are placed by their hash
+ * @param lines the number of parts of the left rows; with 1, right rows are not replicated
+ * @param columns the number of parts of the right rows; with 1, left rows are not replicated
+ * @param reducers a distinct reducer for each cell; empty if cells are placed by their hash
  */
 record Grid(int lines, int columns, List<Integer> reducers) implements Serializable {
 
@@ -20,7 +20,7 @@ record Grid(int lines, int columns, List<Integer> reducers) implements Serializa
         this(lines, columns, List.of());
     }
 
-    /** Returns whether the key goes where it hashes. */
+    /** Returns whether the key is not split and goes to the reducer of its hash. */
     boolean isWhole() {
         return cells() == 1 && reducers.isEmpty();
     }

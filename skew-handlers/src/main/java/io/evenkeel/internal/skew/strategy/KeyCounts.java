@@ -2,7 +2,7 @@ package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.internal.plan.JoinType;
 
-/** How many rows a key has on each side of a join, about. Immutable. */
+/** The estimated row count of a key on each side of a join. Immutable. */
 record KeyCounts(double left, double right) {
 
     /** Returns the work of a task that joins them all: input and output rows. */

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Drops rows of one side of a join before its shuffle, by a {@link BloomFilter} of the keys that the other side has. Which ones it
- * drops depends on their keys alone, so a task that runs again writes the same. Stateless.
+ * Drops rows of one side of a join before its shuffle, using a {@link BloomFilter} of the other side's keys. The
+ * decision depends only on the key, so a retried task writes the same rows. Stateless.
  */
 final class KeyFiltering {
 
-    /** With fewer bytes of files for each key of the other side most rows would pass; some thousand keys cost nothing. */
+    /** With fewer file bytes per key of the other side, most rows would pass. A few thousand keys cost nothing. */
     private static final int BYTES_OF_KEY = 32;
 
     private static final int FEW_KEYS = 1 << 16;
 
-    /** How many bytes of the driver's heap there are for each hash that it gathers. */
+    /** The bytes of driver heap required per collected hash. */
     private static final int HEAP_OF_KEY = 256;
 
     private KeyFiltering() {}
@@ -48,7 +48,7 @@ final class KeyFiltering {
     /** A task's result: the number of keys that it has seen, and their hashes unless there are too many. */
     record Seen(long keys, List<long[]> hashes) {}
 
-    /** Hashes, as long as they are few enough. Confined to one thread. */
+    /** Collects hashes up to a limit. Confined to one thread. */
     private static final class Gathered {
         private final long most;
         private final List<long[]> hashes = new ArrayList<>();

@@ -35,10 +35,10 @@ final class SmallSide {
     record Fetched(BroadcastSide side, long bytes) {}
 
     /**
-     * Returns the rows of a side, in the order of partitions. Gives up, and retains nothing, as soon as they take more
-     * than a limit as objects; so at no time a task holds more than the limit, and the driver no more than it and what
-     * tasks that still run hold. Whatever the limit, it also gives up before the rows crowd the heap of the driver or
-     * of an executor.
+     * Returns the rows of a side in partition order. Gives up and retains nothing as soon as their size as objects
+     * exceeds the limit, so a task never holds more than the limit, and the driver no more than the limit plus the rows
+     * of running tasks. Regardless of the limit, it also gives up before the rows crowd the heap of the driver or of an
+     * executor.
      *
      * @param otherBytes the size of the other build sides that the tasks of the join hold
      */

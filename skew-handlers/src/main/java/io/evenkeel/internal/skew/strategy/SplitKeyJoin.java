@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class SplitKeyJoin {
 
-    /** Keys are spread where a reducer would have so much of an even share. */
+    /** Keys are spread if a reducer would get more than this multiple of an even share. */
     private static final double HOT_FROM = 1.5;
 
     private final JoinType type;
@@ -79,7 +79,7 @@ final class SplitKeyJoin {
         return counts;
     }
 
-    /** Returns whether one of so many reducers would have much more to do than others. */
+    /** Returns whether one of {@code reducers} reducers would have much more work than the others. */
     boolean isSkewed(int reducers) {
         double share = share(reducers);
         double[] loads = new double[reducers];
@@ -96,7 +96,7 @@ final class SplitKeyJoin {
         return most + others / reducers > HOT_FROM * share;
     }
 
-    /** Returns the keys that were counted, spread over so many reducers. */
+    /** Returns the counted keys, spread over {@code reducers} reducers. */
     Grids grids(int reducers) {
         return Grids.of(CellPlacement.place(type, keys, share(reducers), reducers, mostCells));
     }

@@ -37,25 +37,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what Spark tells of the application as the skew report reads an event log, on a thread of its own, and says in the
- * log what it finds: of a stage when it is done, of all at the end. Thread-safe.
+ * Processes Spark's listener events on its own thread, as the skew report processes an event log. Logs the findings for
+ * each stage when it completes, and for the whole application at the end. Thread-safe.
  */
 final class ApplicationWatch {
 
-    /** Spark drops events that listeners don't take; so does this one, and counts them. */
+    /** The event queue's capacity. Like Spark, this class drops events that don't fit; it also counts them. */
     private static final int MOST_WAITING = 10_000;
 
-    /** A task takes about 150 bytes, and all of them at most a twentieth of the heap. */
+    /** A task needs about 150 bytes, and all tasks together may use a twentieth of the heap. */
     private static final long HEAP_OF_TASK = 20 * 150;
 
     private static final int MOST_TASKS = 1_000_000;
 
-    /** Judging stages while the job runs takes at most one part in so many of the time, but for the first ones. */
+    /** Diagnosing stages while the job runs takes at most 1/SHARE_OF_TIME of the time, except for the first stages. */
     private static final long SHARE_OF_TIME = 200;
 
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Executors that came and went, for the most part. */
+    /** Limits the retained application-wide events, most of which add or remove executors. */
     private static final int MOST_STANDING = 20_000;
 
     private static final int MAX_REWRITES = 100;
@@ -66,7 +66,7 @@ final class ApplicationWatch {
     private final AtomicLong missing = new AtomicLong();
     private final CountDownLatch done = new CountDownLatch(1);
 
-    /** Whether Spark could start the application; if not, it never tells its end. */
+    /** Whether Spark started the application; if not, it never posts the end event. */
     private volatile boolean isStarted;
 
     private final ShuffleCounts counts;
@@ -74,7 +74,7 @@ final class ApplicationWatch {
     private final Configuration hadoop;
     private final Thread thread = new Thread(this::run, "evenkeel-hot-keys");
 
-    // Of the thread only.
+    // Confined to the watch thread.
     private final ParseLimits limits;
     private final List<String> standing = new ArrayList<>();
     private final List<String> rewrites = new ArrayList<>();
@@ -92,7 +92,7 @@ final class ApplicationWatch {
         this.log = new RunningLog(limits);
     }
 
-    /** What Spark tells its events to. */
+    /** Returns the listener that receives Spark's events. */
     SparkListenerInterface listener() {
         return new SparkFirehoseListener() {
             @Override
@@ -105,7 +105,7 @@ final class ApplicationWatch {
         };
     }
 
-    /** Events that come often and say nothing that the report needs. */
+    /** Returns false for frequent events that the report does not need. */
     private static boolean isTold(SparkListenerEvent event) {
         return switch (event.getClass().getSimpleName()) {
             case "SparkListenerExecutorMetricsUpdate",
@@ -125,7 +125,9 @@ final class ApplicationWatch {
         thread.start();
     }
 
-    /** Waits for the report, which is written when the application's end is heard of; if that does not come, without it. */
+    /**
+     * Waits for the report, which is written after the application's end event, or without it if it does not arrive.
+     */
     void finish() {
         try {
             if (!isStarted || !done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -152,7 +154,7 @@ final class ApplicationWatch {
         }
     }
 
-    /** Whether the application's end was heard of, or is no longer waited for. */
+    /** Processes one event. Returns whether the application ended or the wait for its end was interrupted. */
     private boolean take() {
         SparkListenerEvent event;
         try {
@@ -175,7 +177,7 @@ final class ApplicationWatch {
             beginAnew();
         }
         if (event instanceof SparkListenerJobStart start) {
-            // Among them are stages that are skipped, since their shuffle is there.
+            // These include stages that are skipped because their shuffle output exists.
             for (Object stage : ScalaSeq.toList(start.productElement(2))) {
                 note((StageInfo) stage);
             }
@@ -187,7 +189,7 @@ final class ApplicationWatch {
         return event instanceof SparkListenerApplicationEnd;
     }
 
-    /** Whether an event says something that holds for the rest of the application. */
+    /** Returns whether an event stays relevant for the rest of the application. */
     private boolean isStanding(SparkListenerEvent event) {
         return standing.size() < MOST_STANDING
                 && (event instanceof SparkListenerApplicationStart
@@ -196,7 +198,7 @@ final class ApplicationWatch {
                         || event instanceof SparkListenerExecutorRemoved);
     }
 
-    /** An application may run for weeks: what was reported makes room for what comes. */
+    /** Discards reported state to free memory, since an application may run for weeks. */
     private void beginAnew() {
         log = new RunningLog(limits);
         standing.forEach(log::add);
@@ -210,7 +212,7 @@ final class ApplicationWatch {
         }
     }
 
-    /** Says which keys are hot in what a stage wrote: the stage that reads it may never come to an end. */
+    /** Logs the hot keys in a stage's output right away, since the stage that reads it may never finish. */
     private void tellKeys(StageInfo stage) {
         if (addHotKeys(stage.stageId())) {
             log.application()
@@ -222,11 +224,11 @@ final class ApplicationWatch {
         }
     }
 
-    /** Says what a stage costs that read a shuffle with hot keys. */
+    /** Logs the cost of skew in a stage that read a shuffle with hot keys. */
     private void tell(int stageId, int attempt) {
         long now = System.nanoTime();
         if (judged > FIRST_NANOS + (now - started) / SHARE_OF_TIME) {
-            return; // the report at the end has it
+            return; // the final report covers it
         }
         Optional<StageLog> stage = log.application().stages().stream()
                 .filter(each -> each.id() == stageId && each.attempt() == attempt)
@@ -240,7 +242,7 @@ final class ApplicationWatch {
         judged += System.nanoTime() - now;
     }
 
-    /** Gives the log the hot keys of the shuffle that a stage wrote; whether there are any. */
+    /** Adds the hot keys of a stage's shuffle output to the log. Returns whether there are any. */
     private boolean addHotKeys(int stageId) {
         Integer shuffleId = shuffleOfStage.get(stageId);
         Optional<CountedShuffle> shuffle = shuffleId == null ? Optional.empty() : counts.of(shuffleId);
@@ -279,7 +281,7 @@ final class ApplicationWatch {
         }
     }
 
-    /** Under the name that users gave Spark. */
+    /** Returns the logger named after the class that users configure in Spark. */
     private static Logger logger() {
         return LoggerFactory.getLogger("io.evenkeel.spark.HotKeys");
     }

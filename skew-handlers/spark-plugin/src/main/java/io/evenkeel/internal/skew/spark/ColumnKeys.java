@@ -13,7 +13,7 @@ import org.apache.spark.sql.catalyst.expressions.Expression;
 import scala.Product;
 import scala.Product2;
 
-/** Keys of queries: columns of a row, or what is computed from them. Confined to one thread. */
+/** Reads the keys of SQL queries: columns of a row, or expressions over them. Confined to one thread. */
 final class ColumnKeys implements KeyReader {
 
     private final Expression hash;
@@ -26,7 +26,7 @@ final class ColumnKeys implements KeyReader {
                 .toList();
     }
 
-    /** Reads the expression behind the first byte of what {@link ShuffledBy} says. */
+    /** Deserializes the expression that follows the first byte of a {@link ShuffledBy} message. */
     static ColumnKeys read(byte[] message) throws IOException, ClassNotFoundException {
         ClassLoader loader = Expression.class.getClassLoader();
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(message, 1, message.length - 1)) {

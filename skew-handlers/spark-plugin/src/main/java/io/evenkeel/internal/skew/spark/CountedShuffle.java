@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** What all tasks together counted of the keys of a shuffle. Thread-safe: guarded by itself. */
+/** The key counts of a shuffle, merged over all tasks. Thread-safe: guarded by itself. */
 final class CountedShuffle {
 
-    /** Keys kept while tasks end. */
+    /** The number of keys retained while task results are merged. */
     private static final int MOST_KEYS = 64;
 
-    /** How far an estimate may be off, in standard deviations. */
+    /** The error bound of an estimate, in standard deviations. */
     private static final double DEVIATIONS = 4;
 
     private final int reducers;
@@ -27,7 +27,7 @@ final class CountedShuffle {
         this.reducers = reducers;
     }
 
-    /** Adds what a task counted, once: a task that ran again shuffled the same rows. */
+    /** Adds a task's counts once: a retried task shuffled the same rows. */
     synchronized void add(int mapIndex, KeyCounts counts) {
         if (!tasks.get(mapIndex)) {
             tasks.set(mapIndex);
@@ -40,7 +40,7 @@ final class CountedShuffle {
         return rows;
     }
 
-    /** Keys that have so much of the rows that it matters, those with most first. */
+    /** Returns the keys with a significant share of the rows, most frequent first. */
     synchronized List<HotKeyLog> hotKeys() {
         List<HotKeyLog> hot = new ArrayList<>();
         if (rows < SketchSettings.MIN_RECORDS.defaultValue()) {
@@ -59,7 +59,7 @@ final class CountedShuffle {
         return hot;
     }
 
-    /** Rows that an estimate may be off: none where each row was looked at. */
+    /** Returns the error bound of an estimate in rows; 0 if every row was sampled. */
     private double error(KeyEntry key) {
         double rowsOfLook = (double) key.bytesAtLeast() / Math.max(1, key.recordsAtLeast());
         double share = (double) key.bytesAtLeast() / looked.bytes();

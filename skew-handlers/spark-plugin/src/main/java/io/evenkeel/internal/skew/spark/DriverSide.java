@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The plugin in the driver: knows by what each shuffle divides its rows, and gathers what tasks counted. Where anything is not
- * as expected it says so and leaves the job alone. Thread-safe.
+ * The driver part of the plugin: tracks the partitioning key of each shuffle and collects the tasks' key counts. On
+ * anything unexpected, it logs a message and leaves the job unchanged. Thread-safe.
  */
 public final class DriverSide implements DriverPlugin {
 
@@ -35,7 +35,7 @@ public final class DriverSide implements DriverPlugin {
             WatchingShuffleManager.check(context.conf());
             ApplicationWatch started = new ApplicationWatch(counts, settings, context.hadoopConfiguration());
             if (SparkEnv.get().shuffleManager() == null) {
-                isToInstall = true; // since Spark 4 it is made after plugins
+                isToInstall = true; // since Spark 4, it is created after the plugins
             } else {
                 WatchingShuffleManager.install(SparkEnv.get()).show(this);
             }
@@ -52,7 +52,7 @@ public final class DriverSide implements DriverPlugin {
         }
     }
 
-    /** Called when the context is complete. */
+    /** Called when the context is fully initialized. */
     @Override
     public void registerMetrics(String applicationId, PluginContext pluginContext) {
         if (isToInstall) {
@@ -70,7 +70,7 @@ public final class DriverSide implements DriverPlugin {
                 .warn("Evenkeel hot key detection is disabled, and the job runs unchanged: {}", Surprise.of(reason));
     }
 
-    /** Notes a shuffle before its first task runs. */
+    /** Registers a shuffle before its first task runs. */
     void registered(int shuffleId, ShuffleDependency<?, ?, ?> dependency) {
         try {
             byte[] by = ShuffledBy.of(dependency);
@@ -88,7 +88,7 @@ public final class DriverSide implements DriverPlugin {
         shuffledBy.remove(shuffleId);
     }
 
-    /** An executor asks by what a shuffle divides its rows, or tells what a task counted. */
+    /** Handles an executor's request for a shuffle's partitioning key, or its report of a task's key counts. */
     @Override
     public @Nullable Object receive(Object message) throws IOException {
         if (message instanceof Integer shuffleId) {

@@ -18,10 +18,10 @@ import org.apache.spark.shuffle.ShuffleWriter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The plugin in an executor: has tasks count the keys that they shuffle, and tells the driver. Thread-safe. */
+/** The executor part of the plugin: makes tasks count their shuffle keys and reports to the driver. Thread-safe. */
 public final class ExecutorSide implements ExecutorPlugin {
 
-    /** A driver that answers no sooner has other troubles; tasks don't wait for it. */
+    /** The timeout for the driver's reply. A slower driver has other problems, and tasks don't wait for it. */
     private static final long PATIENCE_MILLIS = 2_000;
 
     private static final byte[] UNKNOWN = {ShuffledBy.NOTHING};
@@ -29,7 +29,7 @@ public final class ExecutorSide implements ExecutorPlugin {
     private final AtomicBoolean isToInstall = new AtomicBoolean();
     private final ConcurrentMap<Integer, CompletableFuture<byte[]>> shuffles = new ConcurrentHashMap<>();
 
-    /** What reads the keys of a shuffle, left by tasks that are done. */
+    /** Key readers released by finished tasks, by shuffle. */
     private final ConcurrentMap<Integer, Queue<KeyReader>> idle = new ConcurrentHashMap<>();
 
     private volatile @Nullable PluginContext context;
@@ -42,7 +42,7 @@ public final class ExecutorSide implements ExecutorPlugin {
         isToInstall.set(Boolean.parseBoolean(fromDriver.get(DriverSide.IS_ON)));
     }
 
-    /** The first task finds the shuffle manager made, whatever the version of Spark. */
+    /** The shuffle manager exists by the time the first task starts, in every Spark version. */
     @Override
     public void onTaskStart() {
         if (isToInstall.get()) {
@@ -63,7 +63,7 @@ public final class ExecutorSide implements ExecutorPlugin {
         isToInstall.set(false);
     }
 
-    /** The writer, with a look at the keys if the shuffle has any. */
+    /** Returns the writer, wrapped to sample keys if the shuffle has any. */
     <K, V> ShuffleWriter<K, V> watched(ShuffleWriter<K, V> writer, int shuffleId, int mapIndex) {
         try {
             byte[] by = shuffledBy(shuffleId);
@@ -78,7 +78,7 @@ public final class ExecutorSide implements ExecutorPlugin {
                         .add(keys);
             });
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the task was killed, and finds out by itself
+            Thread.currentThread().interrupt(); // the task was killed and will notice that itself
             return writer;
         } catch (Throwable e) {
             LoggerFactory.getLogger(ExecutorSide.class)
@@ -88,7 +88,7 @@ public final class ExecutorSide implements ExecutorPlugin {
         }
     }
 
-    /** To read one anew takes longer than to count the keys of a small task. */
+    /** Returns an idle reader if possible: deserializing one takes longer than counting the keys of a small task. */
     private KeyReader reader(int shuffleId, byte[] by) throws IOException, ClassNotFoundException {
         Queue<KeyReader> left = idle.get(shuffleId);
         KeyReader keys = left == null ? null : left.poll();

@@ -6,15 +6,15 @@ import org.apache.spark.sql.SparkSessionExtensions;
 import scala.runtime.AbstractFunction1;
 import scala.runtime.BoxedUnit;
 
-/** Adds {@link LevelledJoins} to each session of Spark, by Spark's own way for extensions. */
+/** Adds {@link LevelledJoins} to each Spark session through Spark's extension mechanism. */
 public final class JoinLevelling extends AbstractFunction1<SparkSessionExtensions, BoxedUnit> {
 
     private static final String EXTENSIONS = "spark.sql.extensions";
 
-    /** For Spark. */
+    /** Called by Spark. */
     public JoinLevelling() {}
 
-    /** Has sessions load it that begin later. */
+    /** Registers the extension for sessions that start later. */
     static void configure(SparkConf conf) {
         String others = conf.get(EXTENSIONS, "");
         conf.set(EXTENSIONS, (others.isBlank() ? "" : others + ",") + JoinLevelling.class.getName());

@@ -6,15 +6,16 @@ import io.evenkeel.internal.skew.diagnosis.judge.Words;
 import scala.Product2;
 
 /**
- * Counts the keys of the records that a task shuffles. It looks at the first ones, then at fewer and fewer, and each stands
- * for those since the last. Which ones depends on the task alone, not on time or chance. Confined to one thread.
+ * Counts the keys of the records that a task shuffles. It samples all of the first records, then at a decreasing rate,
+ * and each sample represents the records since the previous one. The sample depends only on the task, not on time or
+ * chance. Confined to one thread.
  */
 final class KeyCounter {
 
-    /** Keys with more than one in so many of a task's records are found. */
+    /** Keys with more than 1/KEYS of a task's records are detected. */
     private static final int KEYS = 256;
 
-    /** After so many looks at one distance it is doubled. */
+    /** The sampling interval doubles after this many samples. */
     private static final int LOOKS = 256;
 
     private static final int MOST_APART = 64;
@@ -32,7 +33,7 @@ final class KeyCounter {
         this.random = ((long) shuffleId << 32 | mapIndex) * 0x9E3779B97F4A7C15L | 1;
     }
 
-    /** Looks at a record; how many later the next is to be looked at. */
+    /** Samples a record and returns the distance to the next record to sample. */
     int look(Product2<?, ?> record) {
         if (sketcher.add(keys.hash(record), apart)) {
             String text = keys.text(record);
@@ -42,14 +43,14 @@ final class KeyCounter {
             apart *= 2;
             looks = 0;
         }
-        // Anything from 1 to 2 * apart - 1, so that no rhythm of the data goes along with that of the looks.
+        // Random in 1 to 2 * apart - 1, so that sampling does not alias with periodic data.
         random ^= random << 13;
         random ^= random >>> 7;
         random ^= random << 17;
         return apart == 1 ? 1 : 1 + (int) ((random >>> 33) % (2L * apart - 1));
     }
 
-    /** What is known when so many records went by. */
+    /** Returns the key counts for a task that shuffled this many records. */
     KeyCounts finish(long records) {
         return new KeyCounts(records, sketcher.finish());
     }

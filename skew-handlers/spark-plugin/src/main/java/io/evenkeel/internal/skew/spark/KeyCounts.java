@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one task counted of the keys that it shuffles. As bytes it goes through Spark's own messages, which know no class of
+ * One task's counts of its shuffle keys. It is sent as bytes through Spark's RPC messages, which cannot use classes of
  * this jar. Immutable.
  *
- * @param rows how many rows it shuffled
- * @param looked those that were looked at: its records; each has as many bytes as there are rows that it stands for
+ * @param rows the number of rows that the task shuffled
+ * @param looked a sketch whose records are the sampled rows; a record's bytes are the number of rows that it represents
  */
 record KeyCounts(long rows, KeySketch looked) {
 
-    /** Keys of one task beyond it are no news to the driver. */
+    /** The most keys that a task reports; more would add no information for the driver. */
     private static final int MOST_KEYS = 32;
 
     byte[] toBytes() throws IOException {
@@ -68,7 +68,7 @@ record KeyCounts(long rows, KeySketch looked) {
         return new KeyCounts(rows, new KeySketch(records, size, untrackedRecords, untrackedBytes, entries));
     }
 
-    /** A sketch with fewer entries; what is left out is untracked. */
+    /** Returns a sketch with at most {@code keys} entries; dropped entries count as untracked. */
     static KeySketch atMost(KeySketch sketch, int keys) {
         if (sketch.entries().size() <= keys) {
             return sketch;

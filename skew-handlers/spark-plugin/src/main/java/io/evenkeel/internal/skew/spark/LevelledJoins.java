@@ -18,18 +18,18 @@ import scala.Function0;
 import scala.Option;
 
 /**
- * Runs Spark's own rule for skewed joins once more where it left a join as it is, with limits that follow from what was
- * measured of this query's shuffles in place of the session's. What may be split, and how, is up to Spark's rule. Thread-safe.
+ * Reruns Spark's skew join rule on joins that it left unchanged, with thresholds derived from this query's shuffle
+ * statistics instead of the session's. Spark's rule decides what may be split and how. Thread-safe.
  */
 final class LevelledJoins extends Rule<SparkPlan> {
 
-    /** A partition is hot that has more than so many times the median's bytes. */
+    /** A partition is hot if its size exceeds this multiple of the median. */
     private static final double FACTOR = 1.8;
 
-    /** Smaller partitions are done sooner than they are planned anew. */
+    /** Smaller partitions take less time to process than to replan. */
     private static final long LEAST_BYTES = 1 << 20;
 
-    /** A partition can't delay the end of the join by more than one part in so many of its time, and is left. */
+    /** A partition is not split if it can delay the join by at most 1/PARTS_OF_CORE of the join's time. */
     private static final int PARTS_OF_CORE = 8;
 
     private static final String SKEW_JOIN = "spark.sql.adaptive.skewJoin.";
@@ -64,7 +64,7 @@ final class LevelledJoins extends Rule<SparkPlan> {
         conf.setConfString(SKEW_JOIN + "skewedPartitionFactor", String.format(Locale.ROOT, "%.1f", FACTOR));
         conf.setConfString(SKEW_JOIN + "skewedPartitionThresholdInBytes", limit + "b");
         conf.setConfString("spark.sql.adaptive.advisoryPartitionSizeInBytes", limit + "b");
-        // Nobody needs the rows of the whole query divided in some way: RepartitionedQueries has looked.
+        // The query's output has no required distribution: RepartitionedQueries has checked that.
         OptimizeSkewedJoin rule = new OptimizeSkewedJoin(new EnsureRequirements(false, Option.empty()));
         Function0<SparkPlan> work = () -> rule.apply(plan);
         SparkPlan changed = SQLConf.withExistingConf(conf, work);
@@ -77,7 +77,7 @@ final class LevelledJoins extends Rule<SparkPlan> {
         return changed;
     }
 
-    /** Bytes of the partitions of each shuffle that the plan reads, as far as they are written. */
+    /** Returns the partition sizes in bytes of each materialized shuffle that the plan reads. */
     private static List<long[]> shuffles(SparkPlan plan) throws ReflectiveOperationException {
         List<long[]> found = new ArrayList<>();
         for (Object leaf :
@@ -91,7 +91,7 @@ final class LevelledJoins extends Rule<SparkPlan> {
         return found;
     }
 
-    /** From how many bytes on a partition is to be split; empty if none is. */
+    /** Returns the size in bytes above which a partition is split; empty if no partition is skewed. */
     private Optional<Long> limit(List<long[]> shuffles) {
         if (shuffles.size() < 2) {
             return Optional.empty();

@@ -4,7 +4,7 @@ import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.RowText;
 import scala.Product2;
 
-/** Keys of RDDs: each record has its own with it. Immutable. */
+/** Reads the keys of RDDs, where each record carries its key. Immutable. */
 final class ObjectKeys implements KeyReader {
 
     @Override
@@ -13,7 +13,7 @@ final class ObjectKeys implements KeyReader {
         if (key instanceof String text) {
             return StructuralHash.hash(text);
         }
-        // Spark finds the reducer by the same number, so it is the same on every executor.
+        // Spark selects the reducer by the same hash code, so it is the same on every executor.
         return key instanceof Long number ? StructuralHash.ofLong(number) : StructuralHash.ofInteger(key.hashCode());
     }
 

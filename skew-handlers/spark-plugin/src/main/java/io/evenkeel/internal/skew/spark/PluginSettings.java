@@ -5,11 +5,11 @@ import io.evenkeel.internal.config.Setting;
 import org.apache.spark.SparkConf;
 
 /**
- * What users say to the plugin, beside the other settings of their job. Immutable.
+ * The plugin's settings, which users set with the other settings of their job. Immutable.
  *
- * @param redactKeys whether hashes stand in place of keys
- * @param reports directory for the report as a page and as JSON; empty for none
- * @param levelJoins whether joins that Spark would leave skewed are levelled
+ * @param redactKeys whether keys are replaced by hashes
+ * @param reports the directory for the HTML and JSON reports; empty for none
+ * @param levelJoins whether to split joins that Spark would leave skewed
  */
 public record PluginSettings(boolean redactKeys, String reports, boolean levelJoins) {
 
@@ -31,7 +31,7 @@ public record PluginSettings(boolean redactKeys, String reports, boolean levelJo
     /**
      * Reads the settings of a job.
      *
-     * @throws EngineException if a value is none that the setting can have
+     * @throws EngineException if a value is invalid
      */
     static PluginSettings from(SparkConf conf) {
         return new PluginSettings(get(conf, REDACT_KEYS), get(conf, REPORTS), get(conf, LEVEL_JOINS));

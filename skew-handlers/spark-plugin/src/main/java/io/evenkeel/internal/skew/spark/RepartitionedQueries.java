@@ -6,9 +6,9 @@ import org.apache.spark.sql.catalyst.rules.Rule;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes nothing, but sees whether a query ends with a repartition by the program. Spark may leave that out where a join has
- * divided the rows in the same way; such a join has to stay as it is. Each thread plans one query at a time: it sees the
- * query here first, then in {@link LevelledJoins}.
+ * Detects whether a query ends with an explicit repartition, without changing the plan. Spark may remove that
+ * repartition if a join already partitions the rows that way, so such a join must not be split. Each thread plans one
+ * query at a time, which passes through this rule first and then through {@link LevelledJoins}.
  */
 final class RepartitionedQueries extends Rule<LogicalPlan> {
 
@@ -27,7 +27,7 @@ final class RepartitionedQueries extends Rule<LogicalPlan> {
         return query;
     }
 
-    /** Whether the query that this thread plans divides its rows as the program says; also if that is not known. */
+    /** Returns whether the query that this thread is planning has an explicit partitioning; true if unknown. */
     boolean ofThisThread() {
         return isRepartitioned.get();
     }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.spark;
 import org.apache.spark.scheduler.SparkListenerEvent;
 
 /**
- * Tells Spark's listeners, and so the plugin's report, about a rewrite by the skew extension. Immutable.
+ * Notifies Spark's listeners, and thus the plugin's report, of a rewrite by the skew extension. Immutable.
  *
  * @param line the line that the extension logged
  */

@@ -6,8 +6,8 @@ import scala.collection.Iterator;
 import scala.collection.JavaConverters;
 
 /**
- * Scala's sequences, whose type in signatures is another one for each version of Scala: methods with them can only be
- * called by name. Stateless.
+ * Converts Scala sequences. Their type in signatures differs between Scala versions, so methods that use them can only
+ * be called by reflection. Stateless.
  */
 public final class ScalaSeq {
 
@@ -22,7 +22,7 @@ public final class ScalaSeq {
         return list;
     }
 
-    /** The kind of sequence that Spark's own methods take. */
+    /** Returns the kind of sequence that Spark's methods accept. */
     static Object of(List<?> elements) throws ReflectiveOperationException {
         Object buffer =
                 JavaConverters.class.getMethod("asScalaBuffer", List.class).invoke(null, elements);

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was counted of the latest shuffles of an application. Thread-safe: guarded by itself. */
+/** The key counts of an application's most recent shuffles. Thread-safe: guarded by itself. */
 final class ShuffleCounts {
 
     /** A shuffle takes some kilobytes, and applications may run for weeks. */

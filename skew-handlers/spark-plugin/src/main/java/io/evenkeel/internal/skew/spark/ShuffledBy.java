@@ -17,23 +17,23 @@ import org.apache.spark.sql.catalyst.plans.physical.HashPartitioning;
 import org.apache.spark.sql.catalyst.plans.physical.RangePartitioning;
 
 /**
- * By what a shuffle divides its rows, as the driver tells it to executors: a byte that says which kind of keys it has, and
- * what reads them. Stateless.
+ * Describes a shuffle's partitioning key, as the driver sends it to executors: one byte for the kind of key, followed
+ * by the expression that reads it, if any. Stateless.
  */
 final class ShuffledBy {
 
-    /** Nothing that could be hot: rows are dealt out, all go to one task, or were combined before. */
+    /** No key can be hot: rows are distributed round-robin, all go to one task, or were combined map-side. */
     static final byte NOTHING = 0;
 
-    /** Each record has its key with it. */
+    /** Each record carries its key. */
     static final byte OBJECTS = 1;
 
-    /** The key is computed from a row: behind this byte is a serialized expression, the hash of the key's columns. */
+    /** The key is computed from a row. A serialized expression follows this byte: the hash of the key columns. */
     static final byte COLUMNS = 2;
 
     private static final String EXPRESSIONS = "org.apache.spark.sql.catalyst.expressions.";
 
-    /** A function that a query plans holds the partitioning within the function that it was made from. */
+    /** The search depth: a function planned by a query captures the partitioning in a nested function. */
     private static final int DEPTH = 3;
 
     private static final long SEED = 42;
@@ -41,13 +41,13 @@ final class ShuffledBy {
     private ShuffledBy() {}
 
     /**
-     * Looks at a shuffle.
+     * Returns the description of a shuffle's key.
      *
-     * @throws ReflectiveOperationException if Spark is not made as expected
+     * @throws ReflectiveOperationException if Spark's internals are not as expected
      */
     static byte[] of(ShuffleDependency<?, ?, ?> dependency) throws ReflectiveOperationException, IOException {
         if (!dependency.serializer().getClass().getSimpleName().equals("UnsafeRowSerializer")) {
-            // Python numbers the partitions itself, so its keys are these numbers.
+            // Python computes the partition numbers itself, so its keys are these numbers.
             boolean hasKeys = !dependency.mapSideCombine()
                     && !dependency.partitioner().getClass().getSimpleName().equals("PythonPartitioner");
             return new byte[] {hasKeys ? OBJECTS : NOTHING};
@@ -67,7 +67,7 @@ final class ShuffledBy {
         return columns.isEmpty() ? new byte[] {NOTHING} : message(hash(columns));
     }
 
-    /** The partitioning of a query's shuffle and the columns of its rows: what the function holds that divides them. */
+    /** Returns the partitioning and input columns of a query's shuffle, as captured by its partitioning function. */
     private static Optional<List<Object>> captured(RDD<?> rdd) throws ReflectiveOperationException {
         for (Field field : rdd.getClass().getDeclaredFields()) {
             if (field.getName().equals("f")) {
@@ -120,7 +120,7 @@ final class ShuffledBy {
         return columns;
     }
 
-    /** The expression with places in the row in place of names. */
+    /** Returns the expression with column names bound to ordinals. */
     private static Expression bind(Expression column, Object attributes) throws ReflectiveOperationException {
         Object places = Class.forName(EXPRESSIONS + "package$AttributeSeq", false, loader())
                 .getConstructors()[0]
@@ -134,7 +134,7 @@ final class ShuffledBy {
         throw new NoSuchMethodException("BindReferences.bindReference");
     }
 
-    /** Functions of users are not called more often than the job calls them: they may count, or be slow. */
+    /** Returns whether the expression is built-in. UDFs must not get extra calls: they may count calls or be slow. */
     private static boolean isSparksOwn(Expression expression) throws ReflectiveOperationException {
         String name = expression.getClass().getName();
         if (!name.startsWith(EXPRESSIONS)

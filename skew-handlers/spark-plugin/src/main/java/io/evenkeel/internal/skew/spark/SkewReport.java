@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 
-/** The skew report on a whole application, in the words that {@code diagnose} has for its event log. Immutable. */
+/** The skew report for a whole application, worded as {@code diagnose} would for its event log. Immutable. */
 final class SkewReport {
 
     private static final int COLUMNS = 110;
@@ -25,7 +25,7 @@ final class SkewReport {
         this.application = application;
     }
 
-    /** Whether there is a hot key, or anything else that costs time. */
+    /** Returns whether there is a hot key or any other finding that costs time. */
     boolean isWorthReading() {
         return !application.findings().isEmpty()
                 || !application.rewrites().isEmpty()
@@ -45,7 +45,7 @@ final class SkewReport {
         return new Report(List.of(application), List.of(), false);
     }
 
-    /** Writes the report as a page and as JSON, named after the application; gives the page's path. */
+    /** Writes the report as HTML and as JSON, named after the application. Returns the path of the HTML file. */
     Path write(String directory, Configuration hadoop) throws IOException {
         String name = application.id().isEmpty() ? "application" : application.id();
         Path page = new Path(directory, name + ".html");

@@ -9,7 +9,7 @@ import io.evenkeel.internal.skew.diagnosis.report.HotKeyLine;
 import io.evenkeel.internal.skew.diagnosis.report.KeyText;
 import java.util.stream.Collectors;
 
-/** What the log says of one stage: its hot keys, where they come from, what they cost and what helps. Stateless. */
+/** Log messages for one stage: its hot keys, their origin, their cost and the remedy. Stateless. */
 final class StageLine {
 
     private static final int KEYS = 3;
@@ -18,7 +18,10 @@ final class StageLine {
 
     private StageLine() {}
 
-    /** Where a stage comes from. Spark 4 names the stages of a query after a thread of its own, and the query after the program. */
+    /**
+     * Returns a stage's call site. Spark 4 names a query's stages after an internal thread, and the query after the
+     * user's code.
+     */
     static String place(ApplicationLog application, int stageId, String name) {
         if (!name.contains("withThreadLocalCaptured")) {
             return name;
@@ -31,7 +34,7 @@ final class StageLine {
                 .orElse(name);
     }
 
-    /** What a stage wrote that is just done. */
+    /** Returns the message for the shuffle output of a stage that just completed. */
     static String of(int stageId, String name, ShuffleLog shuffle) {
         String keys = shuffle.hotKeys().stream()
                 .limit(KEYS)
@@ -42,7 +45,7 @@ final class StageLine {
                 + Words.count(shuffle.records()) + " rows: " + keys;
     }
 
-    /** What a stage cost that read hot keys. */
+    /** Returns the message for the cost of a stage that read hot keys. */
     static String of(StageVerdict stage) {
         return HotKeyLine.of(stage) + ". Its longest task took "
                 + Words.time(stage.skewMillis()) + " more than the median"

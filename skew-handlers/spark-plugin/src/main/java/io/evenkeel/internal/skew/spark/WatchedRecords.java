@@ -5,7 +5,7 @@ import scala.Product2;
 import scala.collection.AbstractIterator;
 import scala.collection.Iterator;
 
-/** The records of a task on their way to Spark's own writer, which gets each as it is. Confined to one thread. */
+/** Samples a task's records and passes them unchanged to Spark's shuffle writer. Confined to one thread. */
 final class WatchedRecords<K, V> extends AbstractIterator<Product2<K, V>> {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -14,7 +14,7 @@ final class WatchedRecords<K, V> extends AbstractIterator<Product2<K, V>> {
     private final KeyCounter counter;
     private long planned = 1;
 
-    /** How many records later one is looked at. */
+    /** The number of records until the next sample. */
     private long left = 1;
 
     private boolean isOff;
@@ -50,12 +50,12 @@ final class WatchedRecords<K, V> extends AbstractIterator<Product2<K, V>> {
         }
     }
 
-    /** Whether keys could be read to the end. */
+    /** Returns whether sampling ran to the end without a failure. */
     boolean isWhole() {
         return !isOff;
     }
 
-    /** How many records went by. */
+    /** Returns the number of records consumed. */
     long count() {
         return planned - left;
     }

@@ -8,7 +8,7 @@ import scala.Option;
 import scala.Product2;
 import scala.collection.Iterator;
 
-/** Spark's own writer, and a look at the records that it gets. Confined to one thread. */
+/** Wraps Spark's shuffle writer and samples the records that it receives. Confined to one thread. */
 final class WatchedWriter<K, V> extends ShuffleWriter<K, V> {
 
     private final ShuffleWriter<K, V> writer;
@@ -16,7 +16,7 @@ final class WatchedWriter<K, V> extends ShuffleWriter<K, V> {
     private final CountsReceiver receiver;
     private @Nullable WatchedRecords<K, V> records;
 
-    /** Who gets what was counted when the task is done. It never fails. */
+    /** Receives the key counts when the task finishes. It never fails. */
     interface CountsReceiver {
 
         void counted(KeyCounter counter, long records);

@@ -19,12 +19,12 @@ import org.apache.spark.shuffle.sort.SortShuffleManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spark's own shuffle manager, which also shows shuffles to the driver's side and records to the executor's. It is one, and
- * does not only hold one: Spark copies each row for managers of other classes. Thread-safe, as Spark's is.
+ * Spark's shuffle manager, extended to report shuffles to the plugin's driver part and records to its executor part. It
+ * is a subclass, not a wrapper, because Spark copies each row for managers of other classes. Thread-safe, like Spark's.
  */
 final class WatchingShuffleManager extends SortShuffleManager {
 
-    /** What a writer has; another method would not reach Spark's own through {@link WatchedWriter}. */
+    /** The known writer methods; {@link WatchedWriter} would not forward any other to Spark's writer. */
     private static final Set<String> WRITER = Set.of("write", "stop", "getPartitionLengths");
 
     private volatile @Nullable DriverSide driver;
@@ -35,9 +35,9 @@ final class WatchingShuffleManager extends SortShuffleManager {
     }
 
     /**
-     * Looks whether a job is to have Spark's own manager; since Spark 4 none is made yet when plugins begin.
+     * Checks that a job is configured with Spark's own manager. Since Spark 4, none exists yet when plugins start.
      *
-     * @throws ReflectiveOperationException if it is to have another one
+     * @throws ReflectiveOperationException if another manager is configured
      */
     static void check(SparkConf conf) throws ReflectiveOperationException {
         String name = conf.get("spark.shuffle.manager", "sort");
@@ -52,11 +52,10 @@ final class WatchingShuffleManager extends SortShuffleManager {
     }
 
     /**
-     * Puts one in the place of Spark's own, before that has done anything; in a process that is driver and executor both get
-     * the same.
+     * Replaces Spark's manager before its first use. A process that is both driver and executor gets one instance.
      *
-     * @throws ReflectiveOperationException if Spark is not made as expected, or shuffles in another way; nothing has
-     *     changed then
+     * @throws ReflectiveOperationException if Spark's internals are not as expected or it uses another manager; nothing
+     *     is changed in that case
      */
     static WatchingShuffleManager install(SparkEnv env) throws ReflectiveOperationException {
         ShuffleManager before = env.shuffleManager();

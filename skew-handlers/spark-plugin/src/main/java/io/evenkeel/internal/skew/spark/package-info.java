@@ -1,4 +1,4 @@
-/** Looks for hot keys in the shuffles of Apache Spark's jobs, and says what their skew costs and what helps. */
+/** Detects hot keys in the shuffles of Apache Spark jobs, and reports the cost of the skew and its remedies. */
 @NullMarked
 package io.evenkeel.internal.skew.spark;
 

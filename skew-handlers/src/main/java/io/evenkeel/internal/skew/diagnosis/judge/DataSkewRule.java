@@ -37,7 +37,7 @@ final class DataSkewRule {
     /** A partition with less than this share of the largest counts as empty. */
     private static final double EMPTY = 0.01;
 
-    /** The output of a join or explode is the cause if it is so many times the input. */
+    /** The output of a join or explode is the cause if it is at least this multiple of the input. */
     private static final double GROWTH = 5;
 
     /** Spark's default of {@code spark.sql.adaptive.coalescePartitions.minPartitionSize}, and a little more. */
@@ -86,7 +86,7 @@ final class DataSkewRule {
                 .map(Candidate::skew);
     }
 
-    /** Returns skew that the data only hints at. To be asked if no wait explains a slow task. */
+    /** Returns skew that the data only hints at. Call it if no wait explains a slow task. */
     Optional<DataSkew> findHidden() {
         Candidate kept = candidate("records", DataSide.KEPT, tasks.column(Measure.KEPT_RECORDS), MIN_RECORDS);
         if (kept.ratio >= STRONG_RATIO && isConfirmed(kept)) {

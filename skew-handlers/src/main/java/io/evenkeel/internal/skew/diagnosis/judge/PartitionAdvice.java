@@ -107,7 +107,10 @@ final class PartitionAdvice {
                 .with("old", plans.setting(facts.stage(), LocalityRule.WAIT).orElse("3s"));
     }
 
-    /** Partitions must shrink by what tasks held and spilled over what they could hold. More tasks at once hold less each. */
+    /**
+     * Returns advice for spilling. Partitions must shrink by the ratio of peak plus spilled memory to peak memory. More
+     * concurrent tasks get less memory each.
+     */
     Advice spill(StageFacts facts) {
         StageTasks tasks = facts.tasks();
         double held = Distribution.of(tasks.column(Measure.PEAK_MEMORY_BYTES)).max();
@@ -123,7 +126,7 @@ final class PartitionAdvice {
                 .with("setting", bySetting ? "SET spark.sql.shuffle.partitions = " + wanted + ";" : "");
     }
 
-    /** Returns an entry whose variable {@code memory} is a setting for so many times the heap. */
+    /** Returns an entry whose variable {@code memory} is a setting for {@code factor} times the heap. */
     Advice memory(String name, StageFacts facts, double factor) {
         if (facts.stage().failures().stream().anyMatch(FailedTask::outOfGpuMemory)) {
             return new Advice("gpu-memory", facts);

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.spark.sql;
 
-/** Says why Spark's own plan has to run. It is an expected outcome, not a failure. */
+/** Carries the reason why Spark's own plan has to run. It is an expected outcome, not a failure. */
 final class Declined extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -22,7 +22,7 @@ import org.apache.spark.sql.execution.columnar.InMemoryTableScanExec;
 import org.apache.spark.sql.execution.exchange.ReusedExchangeExec;
 import org.apache.spark.sql.execution.exchange.ShuffleExchangeExec;
 
-/** What a plan returns when it runs again, as it does after an executor is lost. Ordered from worst to best. */
+/** The reproducibility of a plan's result when it reruns, as after an executor loss. Ordered from worst to best. */
 enum Determinism {
     /** It may return other rows. */
     RANDOM,

@@ -11,7 +11,7 @@ import org.apache.spark.sql.catalyst.expressions.UnsafeRow;
  */
 record HotKey(UnsafeRow key, int reducer, List<Long> rows, List<List<Slice>> slices) {
 
-    /** What keys must have in common to share one copy of the operators. A split input has rows with the key. */
+    /** The properties that keys must share to use one copy of the operators. A split input has rows with the key. */
     record Shape(boolean hasNull, List<Boolean> isSplit) {}
 
     Shape shape() {

@@ -7,9 +7,9 @@ import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.UnionExec;
 import org.apache.spark.sql.execution.adaptive.BroadcastQueryStageExec;
 
-/** What an operator of a physical plan needs from the partitioning of its input. */
+/** Classifies physical operators by the partitioning that they require of their input. */
 enum Operator {
-    /** Reads a shuffle that is written. */
+    /** Reads a materialized shuffle. */
     INPUT,
     /** Is correct for any partitioning of its streamed child. */
     ROW_WISE,

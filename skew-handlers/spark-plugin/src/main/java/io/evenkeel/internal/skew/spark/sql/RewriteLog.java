@@ -16,7 +16,7 @@ import org.apache.spark.sql.types.DataType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the user what the extension did, and what it left alone. Stateless. */
+/** Logs which rewrites the extension applied and which it declined. Stateless. */
 final class RewriteLog {
 
     private static final int LOGGED_KEYS = 3;

@@ -24,7 +24,7 @@ import org.apache.spark.sql.execution.exchange.ShuffleExchangeExec;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/** A written shuffle as one stage reads it. Confined to the planning thread. */
+/** A materialized shuffle as one stage reads it. Confined to the planning thread. */
 final class ShuffleInput {
 
     private final SparkPlan node;

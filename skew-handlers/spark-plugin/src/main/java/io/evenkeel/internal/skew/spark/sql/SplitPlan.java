@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * How a region is to be split, and the estimates behind that. Immutable.
+ * The plan for splitting a region, and the estimates that it is based on. Immutable.
  *
  * @param keys the hot keys, largest first
- * @param remainderTasks into how many tasks the other keys of their reducers are shuffled
+ * @param remainderTasks the number of tasks for the other keys of their reducers
  * @param largestBefore the work of the largest task in Spark's plan, as in {@link Load}
  * @param ratio the estimated makespan relative to that of Spark's plan
  */

@@ -29,7 +29,7 @@ final class WindowSegments {
     private WindowSegments() {}
 
     /**
-     * What a task reports of a segment.
+     * A task's summary of a segment.
      *
      * @param start the index of its first row in the chunk
      * @param head its first rows
@@ -41,7 +41,7 @@ final class WindowSegments {
     record Edges(List<Segment> segments) implements Serializable {}
 
     /**
-     * What the rows of a segment need to know of the other segments of their window partition.
+     * The state that a segment's rows need from the other segments of their window partition.
      *
      * @param carried a value for each column: a merged aggregate, or the neighbouring values, nearest first
      */
