@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** The jobs of {@link IcebergUpsert}, apart from it because the module for Iceberg may be missing. Stateless. */
+/** The jobs of {@link IcebergUpsert}, in a separate class because the Iceberg module may be missing. Stateless. */
 final class OrderTable {
 
     private static final Instant FIRST_DAY = Instant.parse("2026-11-20T00:00:00Z");

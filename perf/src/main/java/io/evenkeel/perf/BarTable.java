@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Prints how level operations were, and judges what the engine did by itself: in 64 tasks or more the largest has at most
- * twice the work of the median; 64 cores need at most 1.3 times as long as for the first case of the group, which has no
- * skew; at most a tenth of the bytes is read again; the rows are those of the plain operation. Of cases that are small or
- * can't be cut only the rows are judged. Confined to one thread.
+ * Prints the task balance of operations, and checks automatic skew mitigation against these bars: with 64 tasks or
+ * more, the largest has at most twice the work of the median; 64 cores need at most 1.3 times as long as for the
+ * group's first case, which has no skew; at most a tenth of the bytes is read again; the rows match those of the
+ * unmitigated operation. For cases that are small or can't be split, only the rows are checked. Confined to one thread.
  */
 final class BarTable {
 
-    /** The way that is judged. */
+    /** The name of the strategy that is checked. */
     static final String AUTOMATIC = "automatic";
 
     private static final int TASKS = 64;
@@ -21,7 +21,7 @@ final class BarTable {
     private static final double MOST_TIME = 1.3;
     private static final double MOST_AGAIN = 0.1;
 
-    /** What came out: how many rows, and a sum of hashes that doesn't depend on their order. */
+    /** A result's row count and an order-independent sum of its row hashes. */
     record Rows(long count, long hash) {}
 
     private final PrintStream out;
@@ -58,12 +58,12 @@ final class BarTable {
                 "rows");
     }
 
-    /** The next row is of a case without skew, which those that follow are held against. */
+    /** Starts a group. Its first row is a case without skew, the baseline for the following ones. */
     void beginGroup() {
         evenSeconds = 0;
     }
 
-    /** Takes what was measured; of each case the plain way comes first. */
+    /** Adds a measurement. For each case, the strategy {@code plain} must come first. */
     void row(String name, boolean isLevelled, String way, LevelRun level, Rows rows) {
         boolean isPlain = way.equals("plain");
         if (isPlain) {
@@ -126,7 +126,7 @@ final class BarTable {
         return (double) most(work) / Math.max(1, median(work));
     }
 
-    /** Whether all bars hold, and prints those that don't. */
+    /** Prints the missed bars and returns whether all were met. */
     boolean end() {
         out.printf("bars: %d cases judged, %d bars missed%n", judged, missed.size());
         missed.forEach(problem -> out.println("  missed: " + problem));

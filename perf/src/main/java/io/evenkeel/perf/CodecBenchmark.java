@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * What a record costs on its way into bytes and out of them, and what hashing its key costs: the floor under every shuffle.
- * Time is for one value.
+ * Measures encoding and decoding a record and hashing its key: the lower bound for the cost of any shuffle. Times are
+ * per value.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -47,7 +47,7 @@ public class CodecBenchmark {
     private Codec<Object> codec = registry().none();
     private byte[] encoded = {};
 
-    /** A small record of the kind users have. */
+    /** A small record, typical of user code. */
     public record Visit(long user, String page, int seconds) {}
 
     private static CodecRegistry registry() {

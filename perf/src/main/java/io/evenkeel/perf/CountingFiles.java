@@ -7,7 +7,7 @@ import io.evenkeel.internal.storage.WritableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Local files that count how often one is opened, for writing or reading. Confined to one thread. */
+/** Local block files that count how often a file is opened for writing or reading. Confined to one thread. */
 final class CountingFiles implements BlockFiles {
 
     private final BlockFiles files = new LocalBlockFiles();

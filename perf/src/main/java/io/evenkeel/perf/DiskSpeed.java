@@ -9,11 +9,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Random;
 
 /**
- * How fast the file system takes and gives one large file, in pieces of a megabyte, as shuffles see it: written without
- * forcing it to the device, and read while the system still may have it in memory.
+ * The file system's throughput for one large file in 1 MB blocks, under the conditions of a shuffle: written without
+ * fsync, and read while it may still be in the page cache.
  *
- * @param writeMegabytesPerSecond when it was written
- * @param readMegabytesPerSecond when it was read back
+ * @param writeMegabytesPerSecond the write throughput
+ * @param readMegabytesPerSecond the read throughput
  */
 record DiskSpeed(double writeMegabytesPerSecond, double readMegabytesPerSecond) {
 

@@ -18,8 +18,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How fast event logs are read: plain JSON in the proportions of a SQL job of Spark 4, where each task has a short start
- * event and an end event full of accumulators. A result of 640 ms is 100 MiB a second.
+ * Measures how fast event logs are read: uncompressed JSON with the event mix of a Spark 4 SQL job, where each task has
+ * a short start event and an end event full of accumulators. A result of 640 ms is 100 MiB a second.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

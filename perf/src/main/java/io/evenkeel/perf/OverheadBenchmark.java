@@ -22,10 +22,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What a map task pays for knowing what it wrote, where there is nothing to find: the time per row of a whole task on
- * evenly spread keys, with the sketch that looks for hot keys and without. {@link #main} gives the ratio with its confidence
- * bound, from runs that alternate in one JVM, so that a noisy machine is noisy for both; and what the checksum of the bytes
- * that the task wrote takes, which can't be left out.
+ * Measures the overhead of hot key detection on uniform keys: the time per row of a whole map task with and without the
+ * key sketch. {@link #main} prints the ratio with its confidence bound, from runs that alternate in one JVM so that
+ * machine noise affects both. It also prints the cost of the output checksum, which can't be disabled.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -69,7 +68,7 @@ public class OverheadBenchmark {
         return Objects.requireNonNull(task).run();
     }
 
-    /** Prints the ratios of processor time for each kind of rows; argument: how many pairs of runs (60). */
+    /** Prints the CPU time ratios for each kind of rows. The argument is the number of run pairs (default 60). */
     public static void main(String[] arguments) throws IOException {
         int pairs = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 60;
         for (MapTask.Rows rows : MapTask.Rows.values()) {
@@ -121,7 +120,7 @@ public class OverheadBenchmark {
                 ROWS);
     }
 
-    /** Something that takes time. */
+    /** The work to time. */
     private interface Work {
         long run() throws IOException;
     }

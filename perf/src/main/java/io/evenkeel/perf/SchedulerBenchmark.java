@@ -36,8 +36,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What the scheduler takes to decide, for a whole job of so many map tasks and as many reduce tasks, none of which is run:
- * ten times the tasks should take ten times as long, so that no decision looks at all tasks.
+ * Measures the scheduler's decisions for a whole job with equal numbers of map and reduce tasks, none of which is run.
+ * Ten times the tasks should take ten times as long, which shows that no decision scans all tasks.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

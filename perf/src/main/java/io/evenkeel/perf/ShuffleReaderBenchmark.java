@@ -20,9 +20,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How fast a map output of 64 MB is read by all its reducers, one after the other: 100-byte rows that compress to about
- * half, chunk by chunk, checked and decompressed, not decoded. What a reducer costs beside its bytes, which is opening
- * index and data file, shows by their number. An operation is a million bytes of rows, so the result is MB/s.
+ * Measures how fast all reducers, run sequentially, read a map output of 64 MB: 100-byte rows that compress to about
+ * half. Chunks are verified and decompressed, but not decoded. Varying the reducer count shows a reducer's fixed cost
+ * of opening the index and data files. An operation is a million bytes of rows, so the result is MB/s.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

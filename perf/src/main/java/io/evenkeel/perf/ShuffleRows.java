@@ -3,8 +3,8 @@ package io.evenkeel.perf;
 import java.util.Random;
 
 /**
- * Encoded rows of 100 bytes that compress to about half: a key that does not, and words that do. A few thousand of them
- * are repeated, so that giving one out costs nothing. Immutable.
+ * Encoded 100-byte rows that compress to about half: an incompressible key and compressible words. A few thousand rows
+ * are repeated, so that supplying one costs nothing. Immutable.
  */
 final class ShuffleRows {
 
@@ -41,7 +41,7 @@ final class ShuffleRows {
         return (int) (number & (DISTINCT - 1)) * BYTES;
     }
 
-    /** A reducer that follows from the row and its number, alike for all reducers. */
+    /** Returns a uniformly distributed reducer, determined by the row and its number. */
     int reducer(long number, int reducers) {
         long mixed = (places[(int) (number & (DISTINCT - 1))] + number) * 0x9E3779B97F4A7C15L;
         return (int) (((mixed >>> 33) * reducers) >>> 31);

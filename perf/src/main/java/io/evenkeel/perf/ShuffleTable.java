@@ -18,11 +18,11 @@ import java.util.Locale;
 import java.util.ServiceLoader;
 
 /**
- * Prints a table of shuffle writers, numbers of reducers and codecs: how fast one map task writes rows of 100 bytes and
- * how fast its reducers read them, beside the speed of the disk in the same run, and where {@code auto} takes a writer
- * that is more than a tenth slower than the best.
+ * Prints a table by shuffle writer, reducer count and codec: how fast one map task writes 100-byte rows and how fast
+ * its reducers read them, next to the disk speed in the same run. Notes where {@code auto} selects a writer that is
+ * more than a tenth slower than the best.
  *
- * <p>Arguments: the number of rows (20,000,000), and the directory to write to (that for temporary files).
+ * <p>Arguments: the number of rows (default 20,000,000) and the output directory (default: the temporary directory).
  */
 public final class ShuffleTable {
 
@@ -44,7 +44,7 @@ public final class ShuffleTable {
         this.out = out;
     }
 
-    /** A way to write: a factory's name and whether it shares files. */
+    /** A writer variant: a factory's name and whether its tasks share files. */
     private record Way(String name, String factory, boolean consolidated) {}
 
     private record Result(Way way, ShuffleRun run) {
@@ -120,7 +120,7 @@ public final class ShuffleTable {
         note(reducers, codec, results, slow);
     }
 
-    /** Says so where another writer that {@code auto} may take is much faster than the one it takes. */
+    /** Adds a note if another writer that {@code auto} could select is much faster than the selected one. */
     private void note(int reducers, Compression codec, List<Result> results, List<String> slow) {
         String taken = new ShuffleWriterSelector(factories, settings(codec, false))
                 .choose(new ShuffleSpec(new ShuffleId(0), reducers))

@@ -21,9 +21,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How fast a map task of 64 MB writes its output: 100-byte rows that compress to about half, each to a random reducer. An
- * operation is a million bytes of rows, so the result is MB/s, and with {@code -prof gc} {@code gc.alloc.rate.norm} is what
- * is allocated for each of them.
+ * Measures how fast a map task writes 64 MB of output: 100-byte rows that compress to about half, each to a random
+ * reducer. An operation is a million bytes of rows, so the result is MB/s, and with {@code -prof gc},
+ * {@code gc.alloc.rate.norm} is the allocation per MB.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -47,7 +47,7 @@ public class ShuffleWriterBenchmark {
     @Param({"10", "200", "2000"})
     private int reducers;
 
-    /** Execution memory of the task; with little of it the writer spills. */
+    /** Execution memory of the task; a small value makes the writer spill. */
     @Param("256m")
     private String memory = "";
 
@@ -67,7 +67,7 @@ public class ShuffleWriterBenchmark {
         return output;
     }
 
-    /** Deletes what was written, outside of the time. */
+    /** Deletes the output. Not timed. */
     @TearDown(Level.Invocation)
     public void delete() throws IOException {
         Objects.requireNonNull(executor).delete(Objects.requireNonNull(written));

@@ -45,8 +45,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What sorting records of 100 bytes costs, from the first that is inserted to the last that is read, where all of them fit
- * into memory, and where so many spilled runs are merged: how many times as long spilling takes. Time is for one record.
+ * Measures sorting 100-byte records, from the first insert to the last read, both in memory and with spilled runs to
+ * merge, which shows the slowdown from spilling. Times are per record.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

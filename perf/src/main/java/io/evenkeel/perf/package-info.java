@@ -1,4 +1,4 @@
-/** Measures of single parts, by JMH; each says what it tells. */
+/** JMH benchmarks of single components; each class comment explains what it measures. */
 @NullMarked
 package io.evenkeel.perf;
 

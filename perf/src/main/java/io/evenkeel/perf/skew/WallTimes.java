@@ -21,7 +21,7 @@ record WallTimes(SkewedData data, int pairs, Path directory, PrintStream out) {
     /** The first pairs, which are not counted and do not wait. */
     private static final int WARM_UP = 2;
 
-    /** What the function does with a value, and on how many slots. */
+    /** The work that the function does for each value, and the number of slots. */
     private record Form(String name, int slots, SerializableFunction<Object, Long> work, List<String> shapes) {
 
         boolean hasText() {

@@ -7,8 +7,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The answers to questions that one run is asked, each of which is a part of it: computing one is measured, checking it is
- * not. Confined to one thread.
+ * The query results of one run. Each query is a part of the run: computing its result is timed, verifying it is not.
+ * Confined to one thread.
  */
 public final class Answers {
 
@@ -20,27 +20,27 @@ public final class Answers {
     }
 
     /**
-     * Says what an answer is compared by.
+     * Computes the digest of a query result.
      *
-     * @param <A> what was computed
+     * @param <A> the result type
      */
     public interface Check<A> {
         Digest of(A answer) throws Exception;
     }
 
-    /** Computes the answer to a question, whose time is reported by its name. */
+    /** Runs a query and records its time under its name. */
     public <A> void ask(String question, Callable<A> answer, Check<? super A> check) throws Exception {
         A computed = meter.part(question, answer);
         digest = digest.with(meter.unmeasured(() -> check.of(computed)));
     }
 
-    /** Likewise, where the answer is a list of rows. */
+    /** Runs a query whose result is a collection of rows. */
     public <R> void rows(String question, Callable<? extends Collection<R>> answer, Function<R, Long> hash)
             throws Exception {
         ask(question, answer, rows -> Digest.ofRows(rows, hash));
     }
 
-    /** Likewise, where it is a map with a row for each entry. */
+    /** Runs a query whose result is a map with one row per entry. */
     public <K, V> void groups(String question, Callable<Map<K, V>> answer, BiFunction<K, V, Long> hash)
             throws Exception {
         ask(
@@ -49,7 +49,7 @@ public final class Answers {
                 groups -> Digest.ofRows(groups.entrySet(), group -> hash.apply(group.getKey(), group.getValue())));
     }
 
-    /** Of all answers. */
+    /** Returns the combined digest of all results. */
     public Digest digest() {
         return digest;
     }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * A short piece of work that says how fast the machine is just now: two threads mix numbers, look them up at random places
- * and sort them. What was measured when it took as long may be compared with what is measured now. Stateless.
+ * A short calibration of the machine's current speed: two threads hash numbers, look them up at random indexes and sort
+ * them. Measurements are comparable if their calibrations took equally long. Stateless.
  */
 final class Canary {
 
@@ -15,7 +15,7 @@ final class Canary {
 
     private Canary() {}
 
-    /** The median of some runs, in seconds. */
+    /** Returns the median of several runs, in seconds. */
     static double seconds() {
         double[] seconds = new double[RUNS];
         for (int run = 0; run < RUNS; run++) {

@@ -2,7 +2,7 @@ package io.evenkeel.perf.workload;
 
 import java.time.LocalDate;
 
-/** The fields of a row that a program makes a record of by itself, counted from 0. */
+/** The fields of a row, indexed from 0, for programs that build their records themselves. */
 public interface Fields {
 
     String text(int field);
@@ -13,7 +13,7 @@ public interface Fields {
 
     LocalDate date(int field);
 
-    /** Those that are texts. */
+    /** Returns fields that are parsed from strings. */
     static Fields ofTexts(String[] texts) {
         return new Fields() {
             @Override

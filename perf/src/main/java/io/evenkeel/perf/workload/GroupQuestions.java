@@ -19,22 +19,22 @@ import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
 import java.io.Serializable;
 
-/** W9: the ten questions of h2o.ai's db-benchmark on groups, asked of a table that is kept. Stateless. */
+/** W9: the ten group-by queries of h2o.ai's db-benchmark, on a cached table. Stateless. */
 public final class GroupQuestions implements TableQuestions {
 
     /** The table's name. */
     public static final String TABLE = "groups";
 
-    /** Two texts to group by. */
+    /** A grouping key of two strings. */
     public record Texts(String id1, String id2) implements Serializable {}
 
-    /** Two numbers to group by. */
+    /** A grouping key of two integers. */
     public record Numbers(int id4, int id5) implements Serializable {}
 
-    /** A text and a number to group by. */
+    /** A grouping key of a string and an integer. */
     public record TextAndNumber(String id2, int id4) implements Serializable {}
 
-    /** All that can be grouped by: about as many groups as rows. */
+    /** A key of all grouping columns: about as many groups as rows. */
     public record Ids(String id1, String id2, String id3, int id4, int id5, int id6) implements Serializable {}
 
     @Override
@@ -165,7 +165,7 @@ public final class GroupQuestions implements TableQuestions {
         return answers.digest();
     }
 
-    /** Each answer is kept, like a table of its own. */
+    /** Caches each query result, as if it were a table. */
     private static <R> void keep(
             EngineSession session,
             Answers answers,

@@ -3,10 +3,10 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.EngineSession;
 import java.util.List;
 
-/** W3: real groups, of which each is walked through. Stateless. */
+/** W3: groups values by key and iterates over each whole group. Stateless. */
 final class GroupWorkload implements Workload {
 
-    /** What is made of a group. */
+    /** The result for one group. */
     record Group(long key, long count, long largest) {}
 
     @Override

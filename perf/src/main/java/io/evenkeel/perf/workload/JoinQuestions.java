@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * W10: the five questions of h2o.ai's db-benchmark on joins, asked of tables that are kept. The answer is what they check:
- * the sums of a number of either side. Stateless.
+ * W10: the five join queries of h2o.ai's db-benchmark, on cached tables. The result is what that benchmark checks: the
+ * sum of one value column from each side. Stateless.
  */
 final class JoinQuestions implements TableQuestions {
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** W10 with Java's streams on lists of records: a map of the smaller side is looked into. Stateless. */
+/** W10 with Java's streams on lists of records: each join probes a map of the smaller side. Stateless. */
 final class JoinStreams {
 
     private JoinStreams() {}

@@ -12,7 +12,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** An object of JSON on one line, read by name: values, and objects of numbers. Immutable. */
+/** A one-line JSON object, read by property name. Properties are scalars or objects of numbers. Immutable. */
 final class JsonLine {
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -21,9 +21,9 @@ final class JsonLine {
     private final Map<String, Map<String, Double>> objects = new TreeMap<>();
 
     /**
-     * Reads one.
+     * Parses a line.
      *
-     * @throws RuntimeException if the line is no JSON
+     * @throws RuntimeException if the line is not JSON
      */
     JsonLine(String line) {
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
@@ -51,7 +51,7 @@ final class JsonLine {
         return numbers;
     }
 
-    /** Writes one with the properties that {@code content} writes. */
+    /** Returns a line with the properties that {@code content} writes. */
     static String write(Consumer<JsonGenerator> content) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -74,7 +74,7 @@ final class JsonLine {
         return Double.parseDouble(text(name));
     }
 
-    /** The numbers of an object by their names, in its order; none if there is no such object. */
+    /** Returns the numbers of a nested object by name, in their order; empty if there is no such object. */
     Map<String, Double> numbers(String name) {
         return objects.getOrDefault(name, Map.of());
     }

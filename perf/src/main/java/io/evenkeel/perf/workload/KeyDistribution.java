@@ -1,12 +1,12 @@
 package io.evenkeel.perf.workload;
 
-/** How the keys of records are spread. The key of a record is a function of its number alone. Immutable. */
+/** The distribution of record keys. A record's key depends only on its number. Immutable. */
 public enum KeyDistribution {
-    /** Ten million keys, equally often. */
+    /** Ten million keys, uniformly distributed. */
     UNIFORM10M,
-    /** A million keys, equally often. */
+    /** A million keys, uniformly distributed. */
     UNIFORM1M,
-    /** Ten million keys, the k-th about as often as k to the power of −1.2. */
+    /** Ten million keys; the frequency of the k-th is roughly proportional to k to the power of −1.2. */
     ZIPF12,
     /** Half of the records have one key, the others are spread over ten million. */
     HOT50,
@@ -20,7 +20,7 @@ public enum KeyDistribution {
     private static final double FIVE_KEYS = 0.4;
     private static final double ONE_OF_FIVE = 0.08;
 
-    /** The key of a record. */
+    /** Returns the key of a record. */
     public long key(long record) {
         long mixed = Mixing.mix(record);
         return switch (this) {
@@ -43,7 +43,7 @@ public enum KeyDistribution {
         return Mixing.unit(mixed) < share ? ofRank(0) : ofRank(Mixing.below(Mixing.mix(mixed), others));
     }
 
-    /** Keys are scattered over 64 bits. */
+    /** Returns the key of a rank. Keys are scattered over 64 bits. */
     public static long ofRank(long rank) {
         return Mixing.mix(0x1234L + rank);
     }

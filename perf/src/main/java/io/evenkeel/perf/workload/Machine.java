@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** What runs on: for readers of figures. Stateless. */
+/** Describes the benchmark machine for reports. Stateless. */
 final class Machine {
 
     private Machine() {}
 
-    /** Cores, kind of processor, memory, system and Java, in a sentence. */
+    /** Returns the core count, CPU model, memory, operating system and Java version in one sentence. */
     static String describe() throws IOException {
         String processor = value(Path.of("/proc/cpuinfo"), line -> line.startsWith("model name"));
         String memory = value(Path.of("/proc/meminfo"), line -> line.startsWith("MemTotal"))

@@ -19,7 +19,7 @@ record Medians(int runs, double wall, double cpu, double peakRss, double gc, dou
                 median(runs, Measurement::maxOverMedianTask));
     }
 
-    /** Of the seconds of a part; NaN if the runs have no such part. */
+    /** Returns the median seconds of a part; NaN if the runs have no such part. */
     static double ofPart(List<Measurement> runs, String part) {
         return median(runs, run -> run.parts().getOrDefault(part, Double.NaN));
     }
@@ -28,7 +28,7 @@ record Medians(int runs, double wall, double cpu, double peakRss, double gc, dou
         return new Median().evaluate(runs.stream().mapToDouble(figure).toArray());
     }
 
-    /** A line for a terminal: seconds, and how many times those of the first engine they are. */
+    /** Returns a line for the terminal: the medians and their ratios to those of the first engine. */
     String line(String engine, Medians base) {
         return String.format(
                 Locale.ROOT,

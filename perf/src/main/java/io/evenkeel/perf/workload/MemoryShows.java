@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Shows that data far larger than the heap does no harm: runs each {@link MemoryCase} in a process of its own, on the heap
- * and with pages outside it, compares the result with one that was counted without the engine, and prints a line with
- * time, share of it in collections, peak resident memory, and what was spilled.
+ * Shows that the engine handles data far larger than the heap. Runs each {@link MemoryCase} in its own process, with
+ * on-heap and with off-heap pages, and compares the result with one computed without the engine. Prints a line with the
+ * time, its garbage collection share, the peak resident memory and the spilled data.
  *
- * <p>Arguments: {@code --scale 0.1}, {@code --heap 512m}, {@code --pages heap|offheap}, {@code --directory DIR}, and names
- * of cases; without names all of them. Ends with 1 if a run failed or its result was wrong.
+ * <p>Arguments: {@code --scale 0.1}, {@code --heap 512m}, {@code --pages heap|offheap}, {@code --directory DIR}, and
+ * case names (default: all). Exits with 1 if a run failed or its result was wrong.
  */
 public final class MemoryShows {
 
@@ -81,7 +81,7 @@ public final class MemoryShows {
         return code;
     }
 
-    /** In the process of its own. What is right is counted first: it would be in the measured time otherwise. */
+    /** Runs in the forked process. Computes the expected result first, to keep it out of the measured time. */
     private static void run(MemoryCase each, String where, double scale, Path directory) throws IOException {
         Digest expected = each.expected(scale);
         TaskWork work = new TaskWork();

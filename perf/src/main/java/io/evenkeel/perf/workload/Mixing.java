@@ -1,6 +1,6 @@
 package io.evenkeel.perf.workload;
 
-/** Numbers that look random and are functions of their argument. Stateless. */
+/** Pseudo-random numbers that are pure functions of their arguments. Stateless. */
 public final class Mixing {
 
     private Mixing() {}
@@ -13,17 +13,17 @@ public final class Mixing {
         return z ^ (z >>> 31);
     }
 
-    /** A number from 0 to below 1. */
+    /** Returns a number in [0, 1). */
     public static double unit(long mixed) {
         return (mixed >>> 11) * 0x1.0p-53;
     }
 
-    /** A number from 0 to below {@code bound}. */
+    /** Returns a number from 0 to {@code bound}, exclusive. */
     public static long below(long mixed, long bound) {
         return Math.multiplyHigh(mixed >>> 1, 2 * bound);
     }
 
-    /** A place from 0 to below {@code count}, another one for each value below it. */
+    /** Returns an index below {@code count}, distinct for each value below {@code count}. */
     public static long permuted(long value, long count) {
         int bits = Math.max(2, Long.SIZE - Long.numberOfLeadingZeros(count - 1));
         long mask = (1L << bits) - 1;
@@ -37,14 +37,14 @@ public final class Mixing {
         return place;
     }
 
-    /** A rank from 1 to {@code most}: the whole part of a bounded Pareto distribution with exponent 1.2. */
+    /** Returns a rank from 1 to {@code most}: the integer part of a bounded Pareto distribution with exponent 1.2. */
     public static long zipf12(long mixed, long most) {
         double x = 1 + unit(mixed) * (Math.pow((double) most, -0.2) - 1);
         double squared = x * x;
         return Math.min(most, (long) (1 / (squared * squared * x)));
     }
 
-    /** A rank from 1 to {@code most}: the whole part of a bounded Pareto distribution with exponent 1.1. */
+    /** Returns a rank from 1 to {@code most}: the integer part of a bounded Pareto distribution with exponent 1.1. */
     public static long zipf11(long mixed, long most) {
         double x = 1 + unit(mixed) * (Math.pow((double) most, -0.1) - 1);
         double squared = x * x;

@@ -181,7 +181,7 @@ public final class PerfCommand implements Command {
                 Math.exp(logs.getMax()));
     }
 
-    /** Runs the engines in turn, but for those of which enough is known. */
+    /** Runs the engines in turn, except those with enough recorded runs. */
     private static Map<String, List<Measurement>> measure(
             PerfOptions options, RunRequest request, Map<String, ForkedRun> engines, CommandStreams streams)
             throws IOException, InterruptedException {

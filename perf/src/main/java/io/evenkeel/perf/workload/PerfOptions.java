@@ -9,12 +9,12 @@ import java.util.List;
  * The command line of {@code perf}. Immutable.
  *
  * @param action run, compare, report or list
- * @param variant empty for the workload's usual one
- * @param engines which engines run
- * @param runs how often each of them
- * @param jvmOptions further options of the JVM that runs
- * @param fresh whether other engines run again although they have run
- * @param page where a report is written
+ * @param variant empty for the workload's default
+ * @param engines the engines to run
+ * @param runs the number of runs per engine
+ * @param jvmOptions extra options for the measured JVM
+ * @param fresh whether to rerun other engines despite recorded runs
+ * @param page the path of the report
  */
 record PerfOptions(
         String action,
@@ -32,9 +32,9 @@ record PerfOptions(
     static final String USUAL_HEAP = "4g";
 
     /**
-     * Reads it.
+     * Parses the arguments.
      *
-     * @throws IllegalArgumentException if it is wrong, saying what is possible
+     * @throws IllegalArgumentException if they are invalid; the message lists the valid choices
      */
     static PerfOptions parse(List<String> arguments) {
         String action = arguments.isEmpty() ? "" : arguments.get(0);

@@ -3,14 +3,17 @@ package io.evenkeel.perf.workload;
 import java.io.Serializable;
 import java.util.List;
 
-/** What a station measured, as in the "one billion row challenge": about 400 stations, each with a climate of its own. Immutable. */
+/**
+ * A temperature reading, as in the "one billion row challenge": about 400 stations, each with its own climate.
+ * Immutable.
+ */
 public record Reading(String station, double temperature) implements Serializable {
 
     private static final int STATIONS = 413;
     private static final List<String> SYLLABLES = List.of(
             "ba", "lo", "ni", "São", "ter", "ko", "wick", "ras", "ú", "mar", "del", "ing", "ya", "port", "é", "gu");
 
-    /** The reading of this number. */
+    /** Returns the reading for a row number. */
     static Reading of(long row) {
         long mixed = Mixing.mix(row);
         int station = (int) Mixing.below(mixed, STATIONS);
@@ -22,7 +25,7 @@ public record Reading(String station, double temperature) implements Serializabl
         return new Reading(name(station), Math.round((mean + bell * 17) * 10) / 10.0);
     }
 
-    /** Between 4 and some 20 letters, not all of them ASCII; two words now and then. */
+    /** Returns a name of 4 to about 20 letters, not all ASCII; some names have two words. */
     private static String name(int station) {
         StringBuilder name = new StringBuilder();
         long mixed = Mixing.mix(station * 31L);

@@ -1,23 +1,23 @@
 package io.evenkeel.perf.workload;
 
 /**
- * A measurement that was written down. Immutable.
+ * A recorded measurement. Immutable.
  *
- * @param time when it was, in ISO 8601
- * @param canary how many seconds {@link Canary} took then
+ * @param time the time of the run, in ISO 8601
+ * @param canary the seconds that {@link Canary} took at that time
  */
 record Recorded(String time, double canary, Measurement measurement) {
 
-    /** In place of the canary's time where nobody will ask: Evenkeel itself is run anew each time. */
+    /** A placeholder for an unused canary time: Evenkeel itself is always rerun. */
     static final double NO_CANARY = 0;
 
-    /** Another machine, or one that is busy, differs by more. */
+    /** The allowed relative difference in canary time; another or a busy machine differs by more. */
     private static final double TOLERANCE = 0.1;
 
     /**
-     * Reads what {@link #toJson} wrote.
+     * Parses the output of {@link #toJson}.
      *
-     * @throws RuntimeException if the line is something else
+     * @throws RuntimeException if the line is not a recorded run
      */
     static Recorded ofJson(String line) {
         JsonLine json = new JsonLine(line);
@@ -32,7 +32,7 @@ record Recorded(String time, double canary, Measurement measurement) {
         });
     }
 
-    /** Whether this run was the same, but for the engine's version. */
+    /** Returns whether this run had the same parameters, ignoring the engine's version. */
     boolean isOf(RunRequest request, String engine, String heap) {
         return measurement.workload().equals(request.workload())
                 && measurement.variant().equals(request.variant())
@@ -41,7 +41,7 @@ record Recorded(String time, double canary, Measurement measurement) {
                 && Double.compare(measurement.scale(), request.scale()) == 0;
     }
 
-    /** Whether the machine was as fast as it is now. */
+    /** Returns whether the machine was as fast as it is now. */
     boolean isComparable(double canaryNow) {
         return Math.abs(canary / canaryNow - 1) <= TOLERANCE;
     }

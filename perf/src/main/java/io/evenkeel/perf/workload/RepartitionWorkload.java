@@ -3,7 +3,7 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.EngineSession;
 import java.util.List;
 
-/** W6: records of 98 bytes dealt out to 8, 200 or 2,000 partitions by key, then counted. Stateless. */
+/** W6: 98-byte records partitioned by key into 8, 200 or 2,000 partitions, then counted. Stateless. */
 final class RepartitionWorkload implements Workload {
 
     @Override

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The runs of this machine, a line of JSON for each; a run is there as soon as it is over, so that what is broken off goes
- * on where it was. Confined to one thread.
+ * The recorded runs of this machine, one JSON line each. A run is appended as soon as it ends, so that an interrupted
+ * series can resume. Confined to one thread.
  */
 final class ResultsFile {
 
@@ -22,7 +22,7 @@ final class ResultsFile {
         this.file = file;
     }
 
-    /** Adds one. */
+    /** Appends a run. */
     void append(Measurement measurement, double canary) throws IOException {
         Recorded run =
                 new Recorded(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), canary, measurement);
@@ -35,9 +35,9 @@ final class ResultsFile {
     }
 
     /**
-     * Reads all of them, oldest first.
+     * Returns all runs, oldest first.
      *
-     * @throws IOException if a line is no run, naming it
+     * @throws IOException if a line is not a run; the message identifies the line
      */
     List<Recorded> read() throws IOException {
         List<Recorded> runs = new ArrayList<>();

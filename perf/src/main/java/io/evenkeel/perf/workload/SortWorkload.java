@@ -8,11 +8,11 @@ import java.util.List;
 /** W4: records of 98 bytes sorted by a long and written as text. Stateless. */
 final class SortWorkload implements Workload {
 
-    /** The body without the end of its line. */
+    /** The length of the body without its line ending. */
     private static final int LINE = GeneratedRows.BODY_BYTES - 2;
 
     /** A record with its key. */
-    @SuppressWarnings("ArrayRecordComponent") // what many users' rows look like
+    @SuppressWarnings("ArrayRecordComponent") // typical of user rows
     record Row(long key, byte[] body) {}
 
     @Override

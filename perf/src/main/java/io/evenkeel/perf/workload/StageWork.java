@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How level the tasks of stages were, in records in and out. Not thread-safe.
+ * Tracks the task balance of stages, in input plus output records. Not thread-safe.
  *
- * @param <S> what names a stage
+ * @param <S> the stage identifier
  */
 public final class StageWork<S> {
 
@@ -16,14 +16,14 @@ public final class StageWork<S> {
 
     private final Map<S, List<Long>> work = new LinkedHashMap<>();
 
-    /** Takes a task; stages of which none has read a shuffle are left out. */
+    /** Adds a task; stages in which no task has read a shuffle are ignored. */
     public void add(S stage, long recordsRead, long recordsWritten) {
         if (recordsRead > 0 || work.containsKey(stage)) {
             work.computeIfAbsent(stage, first -> new ArrayList<>()).add(recordsRead + recordsWritten);
         }
     }
 
-    /** The largest ratio of a stage with at least eight tasks; 1 if there is none. */
+    /** Returns the largest max-to-median ratio among stages with at least eight tasks; 1 if there is none. */
     public double maxOverMedian() {
         double largest = 1;
         for (List<Long> tasks : work.values()) {

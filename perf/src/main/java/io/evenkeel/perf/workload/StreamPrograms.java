@@ -7,15 +7,15 @@ import java.io.IOException;
 import java.util.DoubleSummaryStatistics;
 import java.util.Map;
 
-/** The questions on tables, answered by Java's streams as a programmer does who has no engine. Stateless. */
+/** The table queries, written with Java's streams as a programmer would without an engine. Stateless. */
 public final class StreamPrograms {
 
     private StreamPrograms() {}
 
     /**
-     * Runs one.
+     * Runs a workload's program.
      *
-     * @throws IllegalArgumentException if there is none for the workload
+     * @throws IllegalArgumentException if the workload has none
      */
     public static Digest run(RunRequest request, RunMeter meter) throws Exception {
         StreamTables tables = new StreamTables(request, ",", 1);

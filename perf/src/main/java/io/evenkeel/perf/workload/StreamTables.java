@@ -19,10 +19,10 @@ import org.apache.parquet.hadoop.example.GroupReadSupport;
 import org.apache.parquet.io.LocalInputFile;
 
 /**
- * The tables of a run as parallel streams of records, read as Java and Parquet's own library do it. Immutable.
+ * The tables of a run as parallel streams of records, read with the JDK and Parquet's own library. Immutable.
  *
- * @param separator what stands between the fields of a line
- * @param headers how many lines are none of the table
+ * @param separator the field delimiter
+ * @param headers the number of header lines to skip
  */
 record StreamTables(RunRequest request, String separator, int headers) {
 
@@ -31,7 +31,7 @@ record StreamTables(RunRequest request, String separator, int headers) {
         return read(table, row, Stream::toList);
     }
 
-    /** Hands the rows of a table to a function, whose result it gives. */
+    /** Passes the rows of a table to a function and returns its result. */
     <R, A> A read(String table, Function<Fields, R> row, Function<Stream<R>, A> use) throws IOException {
         Path path = request.table(table);
         if (Files.isDirectory(path)) {
@@ -62,7 +62,7 @@ record StreamTables(RunRequest request, String separator, int headers) {
         }
     }
 
-    /** The rows of a file one after the other. */
+    /** Iterates over the rows of a file. */
     private static final class Groups extends Spliterators.AbstractSpliterator<Fields> {
 
         private final ParquetReader<Group> reader;

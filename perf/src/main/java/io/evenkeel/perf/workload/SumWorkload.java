@@ -3,7 +3,7 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.EngineSession;
 import java.util.List;
 
-/** W2: values added up by key. Stateless. */
+/** W2: values summed by key. Stateless. */
 final class SumWorkload implements Workload {
 
     @Override

@@ -3,7 +3,7 @@ package io.evenkeel.perf.workload;
 import java.util.List;
 import java.util.Map;
 
-/** Questions about tables in files, asked by programs that set nothing. Stateless. */
+/** Queries on tables in files, run with default settings. Stateless. */
 interface TableQuestions extends Workload {
 
     @Override

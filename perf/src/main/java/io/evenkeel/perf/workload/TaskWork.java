@@ -5,7 +5,7 @@ import io.evenkeel.event.EventListener;
 import io.evenkeel.id.StageId;
 import io.evenkeel.stats.TaskMetrics;
 
-/** Sums over a run's tasks, and how level they were. Fed by one thread, read when the session is closed. */
+/** Totals and balance of a run's tasks. Updated by one thread, and read after the session is closed. */
 final class TaskWork implements EventListener {
 
     private final StageWork<StageId> work = new StageWork<>();

@@ -24,10 +24,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 
-/** W12: eight questions of TPC-H, each of which reads the files that it needs. Stateless. */
+/** W12: eight TPC-H queries, each of which reads the files that it needs. Stateless. */
 final class TpchQuestions implements TableQuestions {
 
-    /** By what question 5 joins suppliers: only those from the customer's nation count. */
+    /** The supplier join key of query 5: only suppliers from the customer's nation count. */
     record Place(int suppkey, int nationkey) {}
 
     @Override

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** W12 with Java's streams: maps of what was found in one table are looked into while the next is read. Immutable. */
+/** W12 with Java's streams: builds maps from one table and probes them while scanning the next. Immutable. */
 record TpchStreams(StreamTables tables) {
 
     Digest run(RunMeter meter) throws Exception {

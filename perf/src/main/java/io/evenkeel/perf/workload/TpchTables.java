@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tables of TPC-H that its questions on orders read: types, distributions and dependences between columns are those of the
- * specification (4.2.3), texts are of the same lengths. A row is a function of its number, and the number of orders says how
- * many rows all tables have. Stateless.
+ * The TPC-H tables that its queries on orders read. Types, distributions and dependencies between columns follow the
+ * specification (4.2.3), and strings have the same lengths. Each row is a function of its number, and the number of
+ * orders determines the sizes of all tables. Stateless.
  */
 public final class TpchTables {
 
@@ -111,7 +111,7 @@ public final class TpchTables {
             String comment)
             implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Lineitem of(Fields fields) {
             return new Lineitem(
                     fields.whole(0),
@@ -132,7 +132,7 @@ public final class TpchTables {
                     fields.text(15));
         }
 
-        /** The lines of an order. */
+        /** Returns the line items of an order. */
         static List<Lineitem> of(long order, long orders) {
             List<Lineitem> lines = new ArrayList<>();
             int count = 1 + (int) below(order, 10, MOST_LINES);
@@ -186,7 +186,7 @@ public final class TpchTables {
             String comment)
             implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Order of(Fields fields) {
             return new Order(
                     fields.whole(0),
@@ -235,7 +235,7 @@ public final class TpchTables {
             String comment)
             implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Customer of(Fields fields) {
             return new Customer(
                     fields.whole(0),
@@ -267,7 +267,7 @@ public final class TpchTables {
             int suppkey, String name, String address, int nationkey, String phone, double acctbal, String comment)
             implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Supplier of(Fields fields) {
             return new Supplier(
                     fields.whole(0),
@@ -295,7 +295,7 @@ public final class TpchTables {
     /** A nation. */
     public record Nation(int nationkey, String name, int regionkey, String comment) implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Nation of(Fields fields) {
             return new Nation(fields.whole(0), fields.text(1), fields.whole(2), fields.text(3));
         }
@@ -310,7 +310,7 @@ public final class TpchTables {
     /** A region. */
     public record Region(int regionkey, String name, String comment) implements Serializable {
 
-        /** The row that these fields say. */
+        /** Returns the row parsed from these fields. */
         public static Region of(Fields fields) {
             return new Region(fields.whole(0), fields.text(1), fields.text(2));
         }
@@ -332,7 +332,7 @@ public final class TpchTables {
         return Math.max(1, orders * 2 / 15);
     }
 
-    /** Of every 32 keys eight are used. */
+    /** Returns an order's key. Eight of every 32 keys are used. */
     private static int keyOf(long order) {
         return (int) (order / 8 * 32 + order % 8 + 1);
     }

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** W1 and W8: words of a text counted and written. Stateless. */
+/** W1 and W8: counts the words of a text and writes the counts. Stateless. */
 final class WordCountWorkload implements Workload {
 
     private final String name;
     private final String title;
     private final String size;
 
-    /** One that reads a text of such a size. */
+    /** Creates a workload that reads a text of the given size. */
     WordCountWorkload(String name, String title, String size) {
         this.name = name;
         this.title = title;

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** The text of the word counts: twelve words a line with a blank between two, of a million words the frequent ones often. Stateless. */
+/**
+ * The word count input: twelve space-separated words per line, drawn with skewed frequencies from a million words.
+ * Stateless.
+ */
 public final class WordFile {
 
     private static final int WORDS = 1_000_000;
@@ -16,7 +19,7 @@ public final class WordFile {
 
     private WordFile() {}
 
-    /** The file of this size in a directory; made if it is not there. */
+    /** Returns the file of this size in a directory, generating it if it is missing. */
     public static Path of(Path directory, long bytes) throws IOException {
         Path file = directory.resolve("words-" + bytes + ".txt");
         if (!Files.exists(file)) {

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 public final class WorkloadProcess {
 
-    /** Tells the process what it is called. */
+    /** Passes the engine name to the process. */
     static final String ENGINE_PROPERTY = "perf.engine";
 
     /** Where its tasks run that is not called so. */

@@ -3,7 +3,7 @@ package io.evenkeel.perf.workload;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The workloads there are. Stateless. */
+/** The registry of workloads. Stateless. */
 final class Workloads {
 
     private Workloads() {}
@@ -24,7 +24,7 @@ final class Workloads {
                 new EverydayWorkload());
     }
 
-    /** Whether there is such a workload with such a variant; there were others in earlier releases. */
+    /** Returns whether this workload and variant exist; earlier releases had others. */
     static boolean has(String name, String variant) {
         return all().stream()
                 .anyMatch(workload ->
@@ -32,9 +32,9 @@ final class Workloads {
     }
 
     /**
-     * Finds one.
+     * Returns the workload with this name.
      *
-     * @throws IllegalArgumentException if there is none of that name, naming those there are
+     * @throws IllegalArgumentException if there is none; the message lists the known names
      */
     static Workload named(String name) {
         for (Workload workload : all()) {

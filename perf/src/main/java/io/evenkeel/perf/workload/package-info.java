@@ -1,4 +1,4 @@
-/** The whole-job workloads: what is run, in a process of its own, and what is measured of it. */
+/** End-to-end workloads, each run in its own process, and their measurements. */
 @NullMarked
 package io.evenkeel.perf.workload;
 

@@ -24,17 +24,19 @@ import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 
 /**
- * DuckDB, with rows that are a table before: generating them in SQL would be measured instead of the workload. Confined to
- * one thread.
+ * DuckDB, with its input loaded into tables beforehand: generating rows in SQL would dominate the measurement. Confined
+ * to one thread.
  */
 final class DuckDbPeer implements Peer {
 
     private static final int LINE = GeneratedRows.BODY_BYTES - 2;
 
-    /** Where the result waits to be checked. */
+    /** Stores the result in a temporary table for verification. */
     private static final String RESULT = "CREATE TEMP TABLE result AS ";
 
-    /** That of the jar's name: its manifest has none, and asking the engine would start it before its time. */
+    /**
+     * Returns the version in the jar's name: the manifest has none, and querying the engine would start it too early.
+     */
     @Override
     public String version() {
         String jar = DuckDBConnection.class
@@ -45,7 +47,7 @@ final class DuckDbPeer implements Peer {
         return jar.replaceAll(".*/duckdb_jdbc-|\\.jar$", "");
     }
 
-    /** The file that has the tables of a run. */
+    /** Returns the database file with the tables of a run. */
     private static Path database(RunRequest request) {
         String rows = request.workload().equals("W4")
                 ? "records"

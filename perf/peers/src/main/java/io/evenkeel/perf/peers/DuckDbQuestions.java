@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Questions on tables with DuckDB: each answer becomes a table, which is then checked. Stateless. */
+/** The table queries on DuckDB: each result is stored as a table and then verified. Stateless. */
 final class DuckDbQuestions {
 
     private DuckDbQuestions() {}

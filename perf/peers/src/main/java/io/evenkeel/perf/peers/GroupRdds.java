@@ -28,7 +28,7 @@ final class GroupRdds {
 
     private GroupRdds() {}
 
-    /** Sums of the three numbers of rows, and how many rows there are. */
+    /** The sums of the three value columns, and the row count. */
     record Sums(long v1, long v2, double v3, long count) implements Serializable {
 
         static Sums of(GroupRow row) {
@@ -156,7 +156,7 @@ final class GroupRdds {
         return rows.mapToPair(row -> new Tuple2<>(key.call(row), value.call(row)));
     }
 
-    /** Each answer is kept, like a table of its own. */
+    /** Caches each query result, as if it were a table. */
     private static <K, V> void keep(
             Answers answers, String question, JavaPairRDD<K, V> answer, Function<Tuple2<K, V>, Long> hash)
             throws Exception {

@@ -9,17 +9,17 @@ interface Peer {
 
     String version();
 
-    /** Makes what a run reads, unless it is there; not measured. */
+    /** Generates a run's input unless it exists. Not measured. */
     default void prepare(RunRequest request) throws Exception {}
 
     /**
-     * Runs it.
+     * Runs the workload and returns the digest of its result.
      *
      * @throws IllegalArgumentException if the engine has no such variant
      */
     Digest run(RunRequest request, RunMeter meter) throws Exception;
 
-    /** What is thrown for a variant that the engine does not have. */
+    /** Returns the exception for a variant that the engine does not support. */
     static IllegalArgumentException without(RunRequest request) {
         return new IllegalArgumentException(
                 "there is no " + request.workload() + " " + request.variant() + " on this engine");

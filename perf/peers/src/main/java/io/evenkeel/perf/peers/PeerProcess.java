@@ -27,7 +27,7 @@ public final class PeerProcess {
         meter.jobIsDone();
         System.out.println();
         System.out.println(meter.finish(digest).toJson());
-        System.exit(0); // some leave threads behind that are no daemons
+        System.exit(0); // some engines leave non-daemon threads running
     }
 
     private static Peer named(String engine) {

@@ -18,7 +18,7 @@ final class PlainPairs {
     private final long[][][] pairs = new long[TwoThreads.COUNT][PARTITIONS][];
     private final int[][] filled = new int[TwoThreads.COUNT][PARTITIONS];
 
-    /** What a value adds to its key. */
+    /** The amount that a value adds to its key's total. */
     interface Amount {
         long of(long value);
     }

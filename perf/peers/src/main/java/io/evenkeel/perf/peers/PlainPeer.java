@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Programs for the one workload, on two threads with arrays of primitive values: what is possible. Stateless. */
+/**
+ * Programs specialized for one workload each, on two threads with primitive arrays: a bound on the achievable speed.
+ * Stateless.
+ */
 final class PlainPeer implements Peer {
 
     @Override

@@ -18,8 +18,8 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /**
- * W6 on arrays, a bound for any shuffle through files: each thread appends full buffers of the partitions to a file of its
- * own, compressed, and then reads half of the partitions. Confined to the thread that calls it.
+ * W6 on arrays, a bound for any file-based shuffle: each thread compresses full partition buffers and appends them to
+ * its own file, then reads half of the partitions. Confined to the calling thread.
  */
 final class PlainShuffle {
 

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * W4 on arrays: bodies in chunks, keys with the numbers of their records in sixteen ranges, each sorted by radix and
- * written. Confined to the thread that calls it.
+ * W4 on arrays: bodies are stored in chunks, and keys with their record numbers in sixteen ranges, each of which is
+ * radix-sorted and written. Confined to the calling thread.
  */
 final class PlainSort {
 
@@ -66,7 +66,7 @@ final class PlainSort {
         return new Digest(rows, hashes.get(0) + hashes.get(1));
     }
 
-    /** The upper four bits, negative keys first. */
+    /** Returns the upper four bits, with negative keys first. */
     private static int range(long key) {
         return (int) (key >>> 60) ^ 8;
     }

@@ -46,7 +46,7 @@ final class PlainWords {
         return words;
     }
 
-    /** Counts whole words; gives where the first begins that may go on. */
+    /** Counts complete words. Returns the start of the last word, which may continue beyond {@code end}. */
     private static int count(byte[] bytes, int end, WordTable words) {
         int start = 0;
         long hash = 0;

@@ -1,6 +1,6 @@
 package io.evenkeel.perf.peers;
 
-/** Sorts longs with what belongs to them, byte by byte from the lowest. Stateless. */
+/** An LSD radix sort of long keys with their payloads, one byte per pass. Stateless. */
 final class RadixPasses {
 
     private static final int DIGITS = 256;

@@ -9,16 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads back what W4 wrote: a key and a body in each line, the keys ascending within and over the files. Stateless. */
+/** Reads back the output of W4: a key and a body per line, with keys ascending within and across files. Stateless. */
 final class SortedLines {
 
-    /** The end of a line, which is no part of what is written of a body. */
+    /** The length of a body's line ending, which is not written. */
     private static final int LINE_END = 2;
 
     private SortedLines() {}
 
     /**
-     * Checks and adds up.
+     * Verifies the order and returns the digest.
      *
      * @throws IOException if a key is smaller than the one before it
      */

@@ -10,7 +10,7 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 
-/** Questions on tables with Spark's SQL, as it is set up by itself but for the number of partitions. Stateless. */
+/** The table queries on Spark SQL, with default settings except for the partition count. Stateless. */
 final class SparkQuestions {
 
     private SparkQuestions() {}

@@ -30,7 +30,7 @@ final class SparkRddPeer implements Peer {
     private static final int SALTS = 8;
     private static final int LINE = GeneratedRows.BODY_BYTES - 2;
 
-    /** A function of a record's number that goes to executors. */
+    /** A function of a record number that is sent to executors. */
     private interface Row<T> extends LongFunction<T>, Serializable {}
 
     @Override
@@ -104,7 +104,7 @@ final class SparkRddPeer implements Peer {
                 record -> new Tuple2<>(keys.key(record), GeneratedRows.value(record)));
     }
 
-    /** One row's part in the digest. */
+    /** Returns one row's contribution to the digest. */
     static long[] part(long hash) {
         return new long[] {1, hash};
     }
@@ -198,7 +198,7 @@ final class SparkRddPeer implements Peer {
         });
     }
 
-    /** What a user writes by hand: salts on one side, copies of the other. */
+    /** Returns the join as a user would salt it manually: one side is salted, the other replicated. */
     private static JavaRDD<Long> salted(JavaPairRDD<Long, Long> facts, JavaPairRDD<Long, Long> dimensions) {
         JavaPairRDD<Tuple2<Long, Integer>, Long> spread = facts.mapToPair(fact ->
                 new Tuple2<>(new Tuple2<>(fact._1(), (int) (Mixing.mix(fact._2()) & (SALTS - 1))), fact._2()));

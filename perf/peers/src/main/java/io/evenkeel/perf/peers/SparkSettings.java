@@ -3,7 +3,10 @@ package io.evenkeel.perf.peers;
 import io.evenkeel.perf.workload.RunRequest;
 import org.apache.spark.SparkConf;
 
-/** How Spark is set up for a run: as this engine is, with Kryo; on the cluster that it is submitted to, if to one. Stateless. */
+/**
+ * Spark's configuration for a run: matching this engine's, with Kryo. If submitted to a cluster, the run uses it.
+ * Stateless.
+ */
 final class SparkSettings {
 
     static final int PARTITIONS = 16;

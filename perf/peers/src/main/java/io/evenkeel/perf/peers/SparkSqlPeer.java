@@ -25,8 +25,8 @@ import org.apache.spark.sql.api.java.UDF2;
 import org.apache.spark.sql.types.DataTypes;
 
 /**
- * Apache Spark's SQL, with adaptive execution but for what is called naive. Rows and hashes of them are made by functions
- * of Java, so that they are the same as those of the others. Confined to one thread.
+ * Apache Spark's SQL, with adaptive execution except in the naive variants. Java functions generate and hash the rows,
+ * so that they match those of the other engines. Confined to one thread.
  */
 final class SparkSqlPeer implements Peer {
 
@@ -98,7 +98,7 @@ final class SparkSqlPeer implements Peer {
         return spark.range(0, rows, 1, SparkSettings.PARTITIONS).selectExpr("key(id) as k", "value(id) as v");
     }
 
-    /** Of the hashes of all rows; the sum wraps around. */
+    /** Returns the digest of the row hashes; the sum wraps around. */
     private static Digest digest(Dataset<Row> hashes) {
         Row sums = hashes.agg(count(lit(1)), sum(col("h"))).collectAsList().get(0);
         return new Digest(sums.getLong(0), sums.isNullAt(1) ? 0 : sums.getLong(1));

@@ -15,7 +15,10 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 import scala.Tuple2;
 
-/** The tables of a run as RDDs of records, which Spark serializes by itself as Java does: its Kryo takes no records. Immutable. */
+/**
+ * The tables of a run as RDDs of records. Spark uses Java serialization for them, since its Kryo does not support
+ * records. Immutable.
+ */
 record SparkTables(JavaSparkContext spark, RunRequest request) {
 
     static void prepare(SparkConf settings) {
@@ -63,7 +66,7 @@ record SparkTables(JavaSparkContext spark, RunRequest request) {
         }
     }
 
-    /** What W11 wants to know of a station. */
+    /** The aggregates that W11 computes for a station. */
     record Climate(double least, double sum, long count, double most) implements Serializable {
 
         Climate with(Climate other) {

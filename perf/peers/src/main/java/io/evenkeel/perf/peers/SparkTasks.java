@@ -6,7 +6,7 @@ import org.apache.spark.executor.TaskMetrics;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerTaskEnd;
 
-/** Sums over Spark's tasks, and how level they were. Thread-safe. */
+/** Totals and balance of Spark's tasks. Thread-safe. */
 final class SparkTasks extends SparkListener {
 
     private static final double MEGABYTE = 1 << 20;

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The questions on tables in SQL. Immutable.
+ * The table queries in SQL. Immutable.
  *
  * @param tables the columns of each table with their types
- * @param kept whether the tables are loaded before they are asked; else each question reads the files
- * @param large whether answers may have as many rows as tables, and become tables of their own
- * @param questions by name, in their order
+ * @param kept whether the tables are loaded before the queries; otherwise each query reads the files
+ * @param large whether results may be as large as the tables, and are stored as tables
+ * @param questions the queries by name, in order
  */
 record TableQueries(Map<String, String> tables, boolean kept, boolean large, Map<String, String> questions) {
 
-    /** The workloads that have such questions. */
+    /** The workloads that have such queries. */
     static final List<String> WORKLOADS = List.of("W9", "W10", "W11", "W12");
 
-    /** Those of a run. */
+    /** Returns the queries of a run. */
     static TableQueries of(RunRequest request) {
         return switch (request.workload()) {
             case "W9" -> groups();
@@ -29,12 +29,12 @@ record TableQueries(Map<String, String> tables, boolean kept, boolean large, Map
         };
     }
 
-    /** What stands between the fields of a CSV file; those with semicolons have no header. */
+    /** Returns the CSV delimiter; files with semicolons have no header. */
     static String separator(RunRequest request) {
         return request.workload().equals("W11") ? ";" : ",";
     }
 
-    /** Whether the first line of a CSV file has the names of its columns. */
+    /** Returns whether the first line of a CSV file has the column names. */
     static boolean hasHeader(RunRequest request) {
         return !request.workload().equals("W11");
     }

@@ -3,7 +3,7 @@ package io.evenkeel.perf.peers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The questions of TPC-H in SQL, as its specification has them. Stateless. */
+/** The TPC-H queries in SQL, as in the specification. Stateless. */
 final class TpchQueries {
 
     private static final String LINEITEM = "orderkey INT, partkey INT, suppkey INT, linenumber INT, quantity DOUBLE,"

@@ -44,7 +44,7 @@ record TpchRdds(
                 tables.read("region", Region::of));
     }
 
-    /** Orders groups by what they amount to. */
+    /** Orders groups by their total amount. */
     private interface Amount<K> extends Comparator<Tuple2<K, Double>>, Serializable {
 
         static <K> Amount<K> largestFirst() {
@@ -52,7 +52,7 @@ record TpchRdds(
         }
     }
 
-    /** Orders large orders for tasks. */
+    /** A serializable comparator of large orders, for use in tasks. */
     private interface Dearest extends Comparator<LargeOrder>, Serializable {}
 
     Digest run(RunMeter meter) throws Exception {

@@ -7,19 +7,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Work that two threads share. Stateless. */
+/** Runs work on two threads. Stateless. */
 final class TwoThreads {
 
     static final int COUNT = 2;
 
     private TwoThreads() {}
 
-    /** What one of the threads does. */
+    /** The work of one thread. */
     interface Work<T> {
         T of(int thread) throws Exception;
     }
 
-    /** Does it on both and waits. */
+    /** Runs the work on both threads and returns their results. */
     static <T> List<T> run(Work<T> work) throws InterruptedException, ExecutionException {
         ExecutorService threads = Executors.newFixedThreadPool(COUNT);
         try {

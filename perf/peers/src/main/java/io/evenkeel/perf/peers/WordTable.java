@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Words as bytes with their counts, in arrays with open addressing. Confined to one thread. */
+/** An open-addressing hash table from words, as bytes, to their counts. Confined to one thread. */
 final class WordTable {
 
     private static final long SCATTER = 0x9E3779B97F4A7C15L;

@@ -1,4 +1,4 @@
-/** The workloads on other engines, as their users would write them, for comparison in the same minute. */
+/** The workloads on other engines, written as their users would, for back-to-back comparison. */
 @NullMarked
 package io.evenkeel.perf.peers;
 
