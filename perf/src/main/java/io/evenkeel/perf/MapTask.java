@@ -86,7 +86,7 @@ final class MapTask implements AutoCloseable {
      * Creates the task.
      *
      * @param rows the row count
-     * @param sketchKeys the size of the hot key sketch; 0 disables it
+     * @param sketchKeys keys with more than 1/sketchKeys of the rows are detected as hot; 0 disables detection
      */
     MapTask(Rows kind, long rows, int sketchKeys) throws IOException {
         Configuration configuration = Configuration.empty();

@@ -16,7 +16,7 @@ public final class StageWork<S> {
 
     private final Map<S, List<Long>> work = new LinkedHashMap<>();
 
-    /** Adds a task; stages in which no task has read a shuffle are ignored. */
+    /** Adds a task. A stage's tasks are ignored until one of them has read a shuffle. */
     public void add(S stage, long recordsRead, long recordsWritten) {
         if (recordsRead > 0 || work.containsKey(stage)) {
             work.computeIfAbsent(stage, first -> new ArrayList<>()).add(recordsRead + recordsWritten);

@@ -14,7 +14,7 @@ public final class WorkloadProcess {
     /** Passes the engine name to the process. */
     static final String ENGINE_PROPERTY = "perf.engine";
 
-    /** Where its tasks run that is not called so. */
+    /** The engine name that runs tasks in this process; any other name uses a local cluster. */
     private static final String ONE_PROCESS = "evenkeel";
 
     private static final double MEGABYTE = 1 << 20;

@@ -12,17 +12,17 @@ import io.evenkeel.internal.config.Setting;
  * @param coalesce whether small partitions are read together
  * @param advisorySize the target size of coalesced partitions
  * @param split whether a hot partition is read in parts
- * @param factor a partition is hot when it has so many times the work of the median
+ * @param factor a partition is hot when it has this multiple of the work of the median
  * @param minSize and at least this size
- * @param minRecords or at least so many records
+ * @param minRecords or at least this many records
  * @param maxParts the maximum number of parts per partition
- * @param maxReplication how much may be read that other parts read too, as a share of all bytes that are read
+ * @param maxReplication the limit on bytes that several parts read, as a share of all bytes that are read
  * @param grid whether both sides of a join may be split
  * @param byKey whether the rows of keys that both sides of a join have may be read in parts separately from the others
- * @param byKeyMaxReplication how much may be read again for that, as a share of all bytes that are read
+ * @param byKeyMaxReplication the limit on bytes that are read again for that, as a share of all bytes that are read
  * @param sort whether the rows of one key of a sort may be split
  * @param twoStage whether a hot reducer of an aggregation is combined in parts first
- * @param twoStageMinShare if at least this share of its records is known to be of few keys
+ * @param twoStageMinShare if at least this share of its records is known to belong to few keys
  * @param broadcast whether a small side of a join may be read whole by all tasks
  * @param broadcastMaxSize the maximum size of a small side
  * @param largestFirst whether the largest tasks start first

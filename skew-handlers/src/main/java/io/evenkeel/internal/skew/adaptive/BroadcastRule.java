@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Has every task of a skewed join read the whole of a side that turned out small, and an equal part of the other side, in
- * the order of maps and whatever the keys. Immutable.
+ * Makes every task of a skewed join read all of a side that turned out small, and an equal part of the other side, in
+ * map order and regardless of keys. Immutable.
  */
 final class BroadcastRule {
 

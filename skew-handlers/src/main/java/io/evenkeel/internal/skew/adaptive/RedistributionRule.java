@@ -31,7 +31,7 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
 
     private static final int MAX_KEYS = 256;
 
-    /** States are large if each has the load of so many rows on average. */
+    /** States are large if each has the load of this many rows on average. */
     private static final int LARGE_STATE_LOAD = 16;
 
     /** Plans one round. The first one selects the partitions and their parts. */

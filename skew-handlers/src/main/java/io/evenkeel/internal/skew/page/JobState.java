@@ -73,7 +73,7 @@ record JobState(
                 job, nameOf(application, job, attempts), tasks, active, succeeded, failed, killed, skipped, states);
     }
 
-    /** Returns whether a stage attempt ran while the job did: its output may have been there before. */
+    /** Returns whether a stage attempt ran during the job: its output may have existed before. */
     static boolean ranFor(StageLog stage, JobLog job) {
         return stage.submitted() > 0
                 && (stage.completed() == 0 || stage.completed() >= job.submitted())

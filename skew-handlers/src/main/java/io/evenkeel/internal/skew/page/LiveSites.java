@@ -3,7 +3,7 @@ package io.evenkeel.internal.skew.page;
 import io.evenkeel.internal.event.log.LivePage;
 import io.evenkeel.internal.event.log.LivePageFactory;
 
-/** Gives each session that asks for it a site of its own. Stateless. */
+/** Creates a site for each session that requests one. Stateless. */
 public final class LiveSites implements LivePageFactory {
 
     /** For the service loader. */

@@ -24,7 +24,7 @@ import tools.jackson.core.json.JsonFactory;
  */
 final class RestInterface implements Function<Request, Answer> {
 
-    /** The version of Spark whose answers these are like. */
+    /** The Spark version whose responses these imitate. */
     private static final String VERSION = "4.2.0";
 
     private static final JsonFactory FACTORY = new JsonFactory();

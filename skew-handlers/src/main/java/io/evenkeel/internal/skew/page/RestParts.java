@@ -33,7 +33,7 @@ final class RestParts {
         json.writeStringProperty(name, TIME.format(Instant.ofEpochMilli(millis)));
     }
 
-    /** Left out where it is unknown. */
+    /** Writes a time, unless it is unknown. */
     static void timeIfKnown(JsonGenerator json, String name, long millis) {
         if (millis > 0) {
             time(json, name, millis);

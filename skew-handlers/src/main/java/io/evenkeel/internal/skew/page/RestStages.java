@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JsonGenerator;
 
-/** Answers for stages as Spark's interface gives them. Stateless. */
+/** Stage responses in the format of Spark's REST API. Stateless. */
 final class RestStages {
 
-    /** A list of tasks has as many as one asks for; with its stage there are no more than these. */
+    /** The most tasks included with a stage. A task list returns as many as requested. */
     private static final int MOST_TASKS = 10_000;
 
-    /** A sum over the tasks of a stage, by the name that it has in the answer. */
+    /** A sum over the tasks of a stage, with its name in the response. */
     private record Sum(String name, Measure measure) {}
 
     private static final List<Sum> SUMS = List.of(
@@ -50,7 +50,7 @@ final class RestStages {
             new Sum("shuffleWriteTime", Measure.SHUFFLE_WRITE_NANOS),
             new Sum("shuffleWriteRecords", Measure.SHUFFLE_WRITE_RECORDS));
 
-    /** Of shuffles that are pushed to their readers, which logs rarely have. */
+    /** Metrics that are reported as 0. Most belong to push-based shuffle, which logs rarely have. */
     private static final List<String> NEVER = List.of(
             "shuffleRemoteBytesReadToDisk",
             "shuffleCorruptMergedBlockChunks",
@@ -106,7 +106,7 @@ final class RestStages {
         };
     }
 
-    /** The attempts that ran, then the stages that did not. */
+    /** Writes the attempts that ran, then the stages that did not. */
     private static void list(JsonGenerator json, ApplicationLog log, Request request) {
         List<String> states = RestInterface.upper(request.values("status"));
         boolean details = request.value("details").orElse("false").equals("true");

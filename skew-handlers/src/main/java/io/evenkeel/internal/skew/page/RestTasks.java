@@ -16,13 +16,13 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
 
-/** Answers for tasks as Spark's interface gives them. Stateless. */
+/** Task responses in the format of Spark's REST API. Stateless. */
 final class RestTasks {
 
     private static final int LENGTH = 20;
     private static final String QUANTILES = "0.05,0.25,0.5,0.75,0.95";
 
-    /** Of shuffles that are pushed to their readers, which logs rarely have. */
+    /** Metrics of push-based shuffle, which logs rarely have. */
     private static final List<String> PUSHED = List.of(
             "corruptMergedBlockChunks",
             "mergedFetchFallbackCount",
@@ -166,7 +166,7 @@ final class RestTasks {
         json.writeEndObject();
     }
 
-    /** Returns how a measure is spread over the tasks that succeeded. */
+    /** Returns the distribution of each measure over the successful tasks. */
     static Answer summary(StageLog stage, Request request) {
         List<Double> quantiles = new ArrayList<>();
         for (String text : request.value("quantiles").orElse(QUANTILES).split(",", -1)) {

@@ -42,9 +42,9 @@ final class SiteServer implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a server.
      *
-     * @param port 0, or one that is taken, for any that is free
+     * @param port the port; if it is 0 or in use, any free port is chosen
      * @param token required of every request; empty for no authentication
      */
     static SiteServer start(int port, String token, Function<Request, Answer> site) {
@@ -78,7 +78,7 @@ final class SiteServer implements AutoCloseable {
         }
     }
 
-    /** The server's own thread keeps the JVM alive unless the thread that starts it doesn't. */
+    /** The server's thread is a daemon only if the thread that starts it is one. */
     private static void startAsDaemon(HttpServer server) {
         Thread starter = new Thread(server::start, "evenkeel-page-start");
         starter.setDaemon(true);

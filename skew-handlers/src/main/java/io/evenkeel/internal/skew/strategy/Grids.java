@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which keys are spread in a join, and how: by the hash of the key, since keys that share a hash are spread alike and still
- * joined by themselves. Immutable.
+ * The keys that a join spreads, with their grids. Keys are identified by hash: keys that share a hash are spread alike
+ * and still joined separately. Immutable.
  */
 final class Grids implements Serializable {
 
@@ -24,12 +24,12 @@ final class Grids implements Serializable {
         this.grids = sorted.values().toArray(Grid[]::new);
     }
 
-    /** Some keys are spread, each in its own way. */
+    /** Returns a separate grid for each of some keys. */
     static Grids of(Map<Long, Grid> spread) {
         return new Grids(Grid.WHOLE, spread);
     }
 
-    /** All keys are spread alike. */
+    /** Returns one grid for all keys. */
     static Grids ofAll(Grid grid) {
         return new Grids(grid, Map.of());
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** A join on its way through the steps of a chain. Confined to the thread that calls the operation. */
+/** Applies the steps of a strategy chain to a join. Confined to the thread that calls the operation. */
 final class JoinRewrite<K, V, W> {
 
     private final SkewRewriting rewriting;
@@ -27,7 +27,7 @@ final class JoinRewrite<K, V, W> {
         this.right = right;
     }
 
-    /** Does a step, unless an earlier one made the join already. */
+    /** Applies a step, unless an earlier one has already built the join. */
     void take(SkewStep step) {
         if (joined.isPresent()) {
             return;

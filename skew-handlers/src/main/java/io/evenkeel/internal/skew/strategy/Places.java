@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the parts of spread keys so that each goes to the reducer it is meant for: a part goes where its key and its number
- * hash to, so numbers are tried. Both sides of a join find the same ones. Confined to a task's thread.
+ * Numbers the parts of spread keys so that each goes to its assigned reducer. The reducer follows from the hash of the
+ * key and the part number, so numbers are found by trial. Both sides of a join find the same ones. Confined to a task's
+ * thread.
  */
 final class Places {
 

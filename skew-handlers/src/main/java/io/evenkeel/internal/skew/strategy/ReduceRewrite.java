@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** An aggregation on its way through the steps of a chain. Confined to the thread that calls the operation. */
+/** Applies the steps of a strategy chain to an aggregation. Confined to the thread that calls the operation. */
 final class ReduceRewrite<K, V, C> {
 
     private final SkewRewriting rewriting;
@@ -20,7 +20,7 @@ final class ReduceRewrite<K, V, C> {
         this.rows = rows;
     }
 
-    /** Does a step, unless an earlier one made the aggregation already. */
+    /** Applies a step, unless an earlier one has already built the aggregation. */
     void take(SkewStep step) {
         if (reduced.isPresent()) {
             return;

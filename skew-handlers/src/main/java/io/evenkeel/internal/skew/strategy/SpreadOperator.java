@@ -13,13 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives rows of one side of a join salted keys: spreads them, and copies them to the cells of the other side's matching
- * rows. A null key that matches nothing is spread over all parts there are, apart from those of the other side.
- * Immutable.
+ * Salts the keys on one side of a join: spreads its rows, and replicates them to the cells of the other side's matching
+ * rows. A null key that matches nothing is spread over all parts, separately from those of the other side. Immutable.
  *
  * @param promise the determinism of the rows
- * @param reducers their number; used for keys that are meant for some of them, and for null keys
- * @param spreadsNulls whether null keys are spread over all reducers; else they are keys like others
+ * @param reducers the reducer count; used for keys that are assigned to specific reducers, and for null keys
+ * @param spreadsNulls whether null keys are spread over all reducers; otherwise they are ordinary keys
  */
 record SpreadOperator<K, V>(
         String name, Side side, Grids grids, Determinism promise, int reducers, boolean spreadsNulls)

@@ -14,7 +14,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.JoinType;
 import java.util.Optional;
 
-/** Hands the steps of a {@link Skew} to the strategies. Stateless. */
+/** Dispatches the steps of a {@link Skew} to the strategies. Stateless. */
 public final class Strategies implements SkewStrategies {
 
     @Override

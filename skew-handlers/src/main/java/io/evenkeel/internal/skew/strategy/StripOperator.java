@@ -6,7 +6,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 
-/** Takes the salt off the keys again. Immutable. */
+/** Removes the salt from the keys. Immutable. */
 record StripOperator<K, V>() implements Operator<Pair<SaltedKey, V>, Pair<K, V>> {
 
     @Override

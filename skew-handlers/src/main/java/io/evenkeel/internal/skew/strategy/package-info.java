@@ -1,4 +1,4 @@
-/** Strategies against hot keys that a program asks for: plans rewritten to plans with the same rows. */
+/** Hot key strategies that a program requests explicitly: plan rewrites that preserve the result rows. */
 @NullMarked
 package io.evenkeel.internal.skew.strategy;
 

@@ -42,7 +42,7 @@ final class DataFiles {
     /**
      * A file that lacks the column.
      *
-     * @param isCounted whether its rows are, as rows without a key
+     * @param isCounted whether its rows are counted, as rows without a key
      */
     private record Lacking(InputFile file, MissingColumnException why, boolean isCounted) {}
 

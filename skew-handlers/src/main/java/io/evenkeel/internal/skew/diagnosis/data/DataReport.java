@@ -13,7 +13,7 @@ import tools.jackson.core.json.JsonWriteFeature;
 /**
  * Writes the key distribution of data files.
  *
- * @param redactKeys whether hashes stand in place of keys
+ * @param redactKeys whether keys are replaced by hashes
  */
 record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean redactKeys) {
 

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How often keys occur, in bounded memory. Exact while there are no more keys than it keeps; above that a Misra–Gries
- * summary: when the table is full, its median count is taken from every key, and keys with nothing left are dropped.
+ * Key frequencies in bounded memory. Exact while the keys fit its capacity; above that a Misra–Gries summary: when the
+ * table is full, its median count is subtracted from every key, and keys with no count left are dropped.
  *
- * <p>A key with count {@code c} in the table occurred at least {@code c} and at most {@code c + error} times, and one that
- * is not in it at most {@code error} times. Each purge takes at least {@code capacity / 2} times what it adds to the error,
- * so that the error is at most {@code 2 n / capacity} for {@code n} occurrences.
+ * <p>A key with count {@code c} in the table occurred at least {@code c} and at most {@code c + error} times, and one
+ * that is not in it at most {@code error} times. Each purge subtracts at least {@code capacity / 2} times what it adds
+ * to the error, so that the error is at most {@code 2 n / capacity} for {@code n} occurrences.
  *
  * <p>Confined to one thread.
  */
 final class KeyCounts {
 
-    /** A key between two bounds of how often it occurred. */
+    /** A key with lower and upper bounds on its count. */
     record Key(String text, long atLeast, long atMost) {}
 
     private final int capacity;

@@ -48,7 +48,7 @@ public final class FoundLogs implements AutoCloseable {
         }
     }
 
-    /** Takes standard input as one log, or as a zip archive of logs. */
+    /** Reads standard input as one log, or as a zip archive of logs. */
     public static FoundLogs in(InputStream in) {
         FoundLogs found = new FoundLogs();
         try {
@@ -58,7 +58,7 @@ public final class FoundLogs implements AutoCloseable {
                 found.open.push(() -> Files.deleteIfExists(copy));
                 Files.copy(plain, copy, StandardCopyOption.REPLACE_EXISTING);
                 found.addArchive(copy);
-                Files.delete(copy); // it is open, and needs no name that would stay if this process were killed
+                Files.delete(copy); // the file is open, and its name would remain if this process were killed
             } else {
                 found.sources.add(new LogSource(
                         "standard input", List.of(LogPart.of("standard input", plain)), List.of(), false));

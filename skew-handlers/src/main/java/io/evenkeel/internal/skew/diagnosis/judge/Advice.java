@@ -18,7 +18,7 @@ final class Advice {
 
     static final String ANY_KEY = "yourKey";
 
-    /** Spark gives other names with an underscore to expressions that it computes ahead. */
+    /** Other names with a leading underscore are Spark's aliases for precomputed expressions. */
     private static final Pattern COLUMN = Pattern.compile("[A-Za-z]\\w*|_id|_c?\\d+");
 
     /** Names that need backticks. Expressions have parentheses, or start with a keyword. */

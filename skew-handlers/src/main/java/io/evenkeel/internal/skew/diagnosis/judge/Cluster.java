@@ -105,7 +105,7 @@ final class Cluster {
         return firstLaunch[executor] >= time;
     }
 
-    /** Executors that lived for a time and never got a task. */
+    /** Returns the executors that were alive for at least {@code leastMillis} and never got a task. */
     List<ExecutorLog> neverUsed(long leastMillis) {
         List<ExecutorLog> found = new ArrayList<>();
         for (int i = 0; i < firstLaunch.length; i++) {

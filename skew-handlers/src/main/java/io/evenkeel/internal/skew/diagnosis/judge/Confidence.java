@@ -15,7 +15,7 @@ public enum Confidence {
         this.key = key;
     }
 
-    /** From the tasks that were measured; one step lower if others never ended. */
+    /** Returns the confidence for this many measured tasks; one level lower if other tasks never ended. */
     static Confidence of(int tasks, boolean complete) {
         if (tasks < MEDIUM_TASKS) {
             return LOW;

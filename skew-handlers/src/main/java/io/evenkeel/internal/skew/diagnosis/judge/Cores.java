@@ -5,12 +5,12 @@ import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import java.util.Arrays;
 
 /**
- * How many tasks of a stage could run at once: the cores of the executors that lived while a task could still be given to
- * them; where the log lacks executors, as many as did run at once.
+ * Determines how many tasks of a stage could run at once: the cores of the executors that were alive while tasks were
+ * still being launched or, if the log lacks executors, the peak number of concurrent tasks.
  */
 final class Cores {
 
-    /** A driver notes that a task ended a little after it gave its core away. */
+    /** The driver records a task's end shortly after it reassigns the task's core. */
     private static final long LATE_MILLIS = 20;
 
     private Cores() {}

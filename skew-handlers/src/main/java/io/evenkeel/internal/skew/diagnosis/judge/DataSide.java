@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
-/** Which of a task's data is meant. */
+/** The kind of task data that a measure refers to. */
 enum DataSide {
     READ("reads"),
     WRITTEN("writes"),

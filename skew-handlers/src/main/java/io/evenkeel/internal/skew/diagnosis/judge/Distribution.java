@@ -6,7 +6,7 @@ import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 
 /**
- * How one measure is spread over the tasks of a stage. Quantiles interpolate between neighbours.
+ * The distribution of one measure over the tasks of a stage. Quantiles interpolate between neighbours.
  *
  * @param variation standard deviation over mean; 0 if the mean is 0
  * @param gini 0 if all tasks have the same, near 1 if one has everything
@@ -64,7 +64,7 @@ public record Distribution(
         return median == 0 ? Double.NaN : max / median;
     }
 
-    /** NaN if the upper quartile is 0. */
+    /** Returns NaN if the upper quartile is 0. */
     public double maxOverUpperQuartile() {
         return upperQuartile == 0 ? Double.NaN : max / upperQuartile;
     }

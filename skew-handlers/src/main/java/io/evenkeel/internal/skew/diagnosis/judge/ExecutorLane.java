@@ -14,8 +14,8 @@ import java.util.List;
  * How busy an executor was while the application ran.
  *
  * @param cores 0 if the log lacks it
- * @param percent which part of its cores ran tasks, in each of equal parts of the application's time; -1 while the
- *     executor did not live
+ * @param percent the share of its cores that ran tasks, for each of the equal intervals of the application's time; -1
+ *     while the executor was not alive
  */
 public record ExecutorLane(String executor, String host, int cores, List<Integer> percent) {
 
@@ -27,7 +27,7 @@ public record ExecutorLane(String executor, String host, int cores, List<Integer
         percent = List.copyOf(percent);
     }
 
-    /** Returns the executors that worked most, in the order in which they came. */
+    /** Returns the busiest executors, in the order in which they were added. */
     static List<ExecutorLane> of(ApplicationLog application, long start, long millis) {
         int executors = application.executors().size();
         double step = Math.max(1, millis / (double) STEPS);
@@ -67,7 +67,7 @@ public record ExecutorLane(String executor, String host, int cores, List<Integer
 
     private static ExecutorLane lane(ExecutorLog executor, double[] busy, double step, long start) {
         double[] tasks = busy == null ? new double[STEPS] : busy;
-        // Without the number of cores, as many as it used at most.
+        // If the core count is unknown, use the peak number of concurrent tasks.
         double cores = executor.cores() > 0
                 ? executor.cores()
                 : Arrays.stream(tasks).max().orElse(0);

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 /**
- * A key that has much of what a stage reads, with bounds. Immutable.
+ * A key with a large share of a stage's input, with bounds on its count. Immutable.
  *
- * @param key a sample of it as text, or its hash
- * @param atLeast records it has at least
- * @param atMost and at most
- * @param shareAtLeast the same as a share of all records of the shuffle
+ * @param key a sample of it as a string, or its hash
+ * @param atLeast the lower bound on its records
+ * @param atMost the upper bound on its records
+ * @param shareAtLeast the lower bound as a share of all records of the shuffle
  * @param writtenBy the stage that wrote them
  */
 public record HotKey(String key, long atLeast, long atMost, double shareAtLeast, double shareAtMost, int writtenBy) {

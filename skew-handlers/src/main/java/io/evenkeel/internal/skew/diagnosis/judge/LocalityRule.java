@@ -86,7 +86,7 @@ final class LocalityRule {
                                 || ON_EXECUTORS.matcher(rdd.name()).find());
     }
 
-    /** Copies and repeated attempts start late for another reason. */
+    /** Speculative copies and retries start late for another reason. */
     private static long lastFirstAttempt(TaskTable table) {
         long last = 0;
         for (int row = 0; row < table.rows(); row++) {

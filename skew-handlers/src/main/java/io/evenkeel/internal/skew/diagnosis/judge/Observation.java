@@ -3,9 +3,9 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import java.util.List;
 
 /**
- * Something about an application that is no class of a stage.
+ * A fact about an application that is not a stage class.
  *
- * @param millis what the replay saves without it; 0 if the log does not show it
+ * @param millis the time that the replay saves without it; 0 if the log does not show it
  */
 public record Observation(ObservationKind kind, String text, long millis, List<Integer> stages) {
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds what is wasteful or broken in an application beside the classes of its stages. Confined to one thread. */
+/** Finds waste and faults in an application that the stage classes do not cover. Confined to one thread. */
 final class Observations {
 
     private static final int MAX_OF_A_KIND = 5;

@@ -32,7 +32,7 @@ final class PartitionRule {
     private static final long WRITE_FACTOR = 3;
 
     private static final long TINY_RECOVERABLE_MILLIS = 1_000;
-    /** How many partial results at most are merged, and how long each takes at least, where merging is what costs. */
+    /** Merging dominates if there are at most this many partial results, and each takes at least MERGED_MILLIS. */
     private static final long MERGED_RECORDS = 1_000;
 
     private static final double MERGED_MILLIS = 10;
@@ -146,8 +146,8 @@ final class PartitionRule {
     }
 
     /**
-     * Partitions with next to nothing, whose tasks take as long with few records as with none: what they take is the price of
-     * a task.
+     * Detects nearly empty partitions whose tasks take as long with few records as with none, so that their time is
+     * per-task overhead.
      */
     private Optional<StageFinding> tiny() {
         Distribution durations = Distribution.of(tasks.durations());
@@ -164,7 +164,7 @@ final class PartitionRule {
                 && !growsWithData();
         long before = facts.scheduleMillis();
         long after = Math.min(before, Math.round(2 * durations.p95()));
-        // The first tasks of an executor load the program; their time is not the price of a task.
+        // The first tasks of an executor load the program; their time is not per-task overhead.
         double usual = durations.median() * ((double) tasks.count() / cores - 1);
         if (!tiny || Math.min(usual, (double) before - after) < TINY_RECOVERABLE_MILLIS) {
             return Optional.empty();

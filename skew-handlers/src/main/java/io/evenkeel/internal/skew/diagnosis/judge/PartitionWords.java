@@ -8,7 +8,7 @@ final class PartitionWords {
 
     private PartitionWords() {}
 
-    /** As the rest of a sentence; empty where the log doesn't show it. */
+    /** Returns the reason as the end of a sentence; empty if the log doesn't show it. */
     static String reason(StagePlan plan) {
         int number = plan.partitioning().number();
         return switch (plan.partitioning().by()) {

@@ -109,7 +109,7 @@ final class PlanGraphs {
         return new PlanGraph(title, boxes, edges, shown.size() == stages.size());
     }
 
-    /** Rows and bytes that went from one stage to another; empty if none did. */
+    /** Returns the rows and bytes that flowed from one stage to another; empty if none did. */
     private Optional<long[]> between(StageVerdict from, StageVerdict to) {
         StageLog writer = logs.get(from.stageId());
         if (writer == null) {

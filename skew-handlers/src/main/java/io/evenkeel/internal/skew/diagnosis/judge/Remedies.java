@@ -90,7 +90,7 @@ final class Remedies {
         };
     }
 
-    /** Returns an entry of the catalog that is about no stage. */
+    /** Returns a catalog entry that is not specific to a stage. */
     Remedy general(String name, long saving) {
         return CATALOG.remedy(name, language, false, "", Map.of(), saving);
     }

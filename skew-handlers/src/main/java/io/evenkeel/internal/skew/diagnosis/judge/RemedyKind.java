@@ -15,7 +15,7 @@ public enum RemedyKind {
     COMBINE_FIRST(Code.RDD),
     GROUP_IN_PARTS(Code.SQL),
     OTHER_NUMBER(Code.RDD),
-    /** Of this engine only. */
+    /** Applies only to this engine. */
     TWO_STAGES,
     SORT_BY_MORE(Code.RDD, Code.SQL),
     SMALLER_WINDOWS(Code.SQL),
@@ -63,7 +63,7 @@ public enum RemedyKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Which interface of Spark code is written for; settings of the whole application count as the first. */
+    /** The Spark API that code is written for; application-wide settings count as the first. */
     public enum Code {
         RDD,
         SQL

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds stages of SQL queries that did the same work. Each action is planned again, so the same work shows in plans that read the
- * same and calculate the same, not in ids. Spark leaves out columns that an action doesn't need: most steps must be the
- * same, not all. Stateless.
+ * Finds stages of SQL queries that did the same work. Each action is planned again, so repeated work shows as plans
+ * with the same sources and computations, not as equal ids. Spark prunes columns that an action doesn't need, so most
+ * steps must match, not all. Stateless.
  */
 final class RepeatedWork {
 
@@ -50,7 +50,7 @@ final class RepeatedWork {
                 .toList();
     }
 
-    /** Puts each stage to the first that did the same; they are few, as they read the same sources. */
+    /** Groups each stage with the first that did the same work; there are few, as they read the same sources. */
     private static void addGroups(List<Work> works, List<Group> groups) {
         List<Group> own = new ArrayList<>();
         for (Work work : works) {
@@ -87,7 +87,7 @@ final class RepeatedWork {
                     && !other.goesOnWith(this);
         }
 
-        /** Both sides of a join may begin with the same numbers; only another query repeats the work. */
+        /** Both sides of a join may start from the same range; only another query repeats the work. */
         private boolean isLater(Work other) {
             return stage.plan().execution() != other.stage.plan().execution();
         }

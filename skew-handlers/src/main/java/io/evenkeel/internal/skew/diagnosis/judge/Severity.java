@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
-/** How much of an application's time its findings cost; what {@code --fail-on} compares. */
+/** How much of an application's time its findings cost; {@code --fail-on} compares this. */
 public enum Severity {
     NONE("none"),
     /** There is a finding, or a stage has a class. */

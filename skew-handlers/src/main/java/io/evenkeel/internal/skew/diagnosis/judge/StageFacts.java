@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that a verdict on a stage rests on.
+ * The facts that a verdict on a stage is based on.
  *
  * @param cores how many tasks could run at once
  * @param hotKeys of the shuffles that it reads, if the log has them

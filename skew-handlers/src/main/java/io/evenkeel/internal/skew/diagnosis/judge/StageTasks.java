@@ -61,7 +61,9 @@ final class StageTasks {
         }
     }
 
-    /** Gives tasks without an end their part of what the others did not read; the usual amount where that is unknown. */
+    /**
+     * Assigns unfinished tasks equal shares of the data that the others did not read; the median if that is unknown.
+     */
     private void share(long[] values, long all) {
         long read = 0;
         long[] ended = new long[values.length - unfinished];

@@ -98,7 +98,7 @@ public record StageVerdict(
                         : "");
     }
 
-    /** Stage and attempt as people write it: {@code 3}, or {@code 3.1} for a second attempt. */
+    /** Returns the stage and attempt for display: {@code 3}, or {@code 3.1} for a second attempt. */
     public String label() {
         return attempt == 0 ? String.valueOf(stageId) : stageId + "." + attempt;
     }

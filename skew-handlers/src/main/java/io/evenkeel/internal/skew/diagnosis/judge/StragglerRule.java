@@ -21,11 +21,11 @@ final class StragglerRule {
     private static final double WEAK_RATIO = 2;
     private static final long WEAK_MILLIS = 1_000;
     private static final double WEAK_RECOVERABLE_SHARE = 0.1;
-    /** Machines that do other things, too, make some tasks take twice as long: that is nothing to report. */
+    /** On a shared machine some tasks take twice as long, which is not worth reporting. */
     private static final double UNKNOWN_RECOVERABLE_SHARE = 0.3;
 
     private static final double SLOW_RATIO = 2;
-    /** Which part of the slow tasks, or of their extra time, a cause must account for. */
+    /** The share of the slow tasks, or of their extra time, that a cause must account for. */
     private static final double MOST = 0.8;
 
     private static final double HALF = 0.5;
@@ -43,7 +43,7 @@ final class StragglerRule {
     private final double median;
     private final boolean[] slow;
     private final int slowCount;
-    /** Of all slow tasks together, above the median. */
+    /** The total time of all slow tasks above the median. */
     private final double extraMillis;
 
     /** Accepts a test for the tasks whose extra time has a known, harmless cause. */
@@ -186,7 +186,7 @@ final class StragglerRule {
         Distribution wave = Distribution.of(Arrays.copyOf(durations, first));
         first = Math.min(first, cores); // a core gets its next task a little before the end of the last is written
         boolean laterWaves = slow.length >= first + Math.max(1, first / 2);
-        boolean isAlike = wave.max() < STRONG_RATIO * wave.median(); // else some have another reason
+        boolean isAlike = wave.max() < STRONG_RATIO * wave.median(); // otherwise some have another cause
         return laterWaves && isAlike && extraFirst >= MOST * extraMillis && slowFirst >= HALF * first;
     }
 
@@ -234,8 +234,8 @@ final class StragglerRule {
     }
 
     /**
-     * Returns whether an executor came when others had worked for a while, and all its slow tasks began soon: its JVM
-     * has to load and compile first what theirs have.
+     * Returns whether an executor joined after others had worked for a while, and all its slow tasks started soon
+     * after. Its JVM must first load and compile the code that theirs already have.
      */
     private boolean isWarmingUp(int executor) {
         Map<Integer, Long> firstLaunches = new HashMap<>();
@@ -254,7 +254,7 @@ final class StragglerRule {
         return othersAreWarm && cluster.isNew(executor, first) && lastSlow < first + WARM_UP_MILLIS;
     }
 
-    /** Returns which part of the slow tasks' extra time a measure's extra amount accounts for. */
+    /** Returns the share of the slow tasks' extra time that a measure's excess accounts for. */
     private double extraShare(Measure measure) {
         long[] values = tasks.column(measure);
         return share(values);
@@ -269,7 +269,10 @@ final class StragglerRule {
         return extraMillis <= 0 ? 0 : extra / extraMillis;
     }
 
-    /** Nearly all extra time is in tasks farther from their data than most others, or that read what these had cached. */
+    /**
+     * Returns whether nearly all extra time is in tasks with worse locality than most others, or in tasks that missed
+     * the cache while the others hit it.
+     */
     private boolean isFartherFromData() {
         int[] counts = new int[Locality.values().length];
         int fastFromMemory = 0;

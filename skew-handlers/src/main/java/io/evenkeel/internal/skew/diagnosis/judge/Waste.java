@@ -51,7 +51,7 @@ final class Waste {
         return found;
     }
 
-    /** Where tasks wait for locality, or are too few, the executors are to be used, not to be left out. */
+    /** Idle executors are not reported if tasks wait for locality or are too few: they should be used, not removed. */
     private static void addIdleExecutors(List<StageVerdict> stages, Cluster cluster, List<Observation> found) {
         List<ExecutorLog> idle = cluster.neverUsed(IDLE_MILLIS);
         boolean wanted = stages.stream()
@@ -126,7 +126,7 @@ final class Waste {
 
     private static void addBroadcast(ApplicationLog application, PlanNode node, List<Observation> found) {
         long bytes = counted(application, node, "data size");
-        // The time to collect it is that of its own stages, which a join by a shuffle has, too.
+        // The time to collect the side is that of its own stages, which a shuffle join also runs.
         long millis = counted(application, node, "time to build") + counted(application, node, "time to broadcast");
         if (bytes >= LARGE_BROADCAST || (bytes >= SMALL_FILE && millis >= SLOW_BROADCAST_MILLIS)) {
             String text = "a join's broadcast side has " + Words.bytes(bytes) + " and took " + Words.time(millis)

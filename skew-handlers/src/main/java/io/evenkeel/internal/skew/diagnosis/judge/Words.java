@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** Numbers as people read them: three digits and a unit. */
+/** Formats numbers for display: three digits and a unit. */
 public final class Words {
 
     private static final String[] BYTE_UNITS = {"B", "KB", "MB", "GB", "TB", "PB"};
@@ -89,7 +89,7 @@ public final class Words {
         return String.format(Locale.ROOT, share > 0 && share < 0.01 ? "%.1f %%" : "%.0f %%", share * 100);
     }
 
-    /** With a capital letter and a full stop. */
+    /** Returns the text with a capital letter and a full stop. */
     public static String sentence(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
     }
@@ -109,7 +109,7 @@ public final class Words {
         return (ids.size() == 1 ? "stage " : "stages ") + list(ids);
     }
 
-    /** {@code 1 task}, {@code 3 tasks}. */
+    /** Returns a count with its noun: {@code 1 task}, {@code 3 tasks}. */
     public static String plural(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }

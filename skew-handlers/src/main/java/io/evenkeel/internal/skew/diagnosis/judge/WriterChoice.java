@@ -1,4 +1,4 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
-/** Which shuffle writer a stage got, and why; known of this engine's stages that write a shuffle. */
+/** A stage's shuffle writer and the reason for it; known only for this engine's stages that write a shuffle. */
 public record WriterChoice(String name, String reason) {}

@@ -108,7 +108,7 @@ public final class ApplicationLog {
         lastSeen = Math.max(lastSeen, millis);
     }
 
-    /** Gives tasks that never ended the time they ran, once all is read. */
+    /** Sets the run time of tasks that never ended, after the whole log is read. */
     void finish() {
         for (StageLog stage : stages.values()) {
             stage.finish(ended > 0 ? ended : lastSeen);
@@ -202,7 +202,7 @@ public final class ApplicationLog {
         return name;
     }
 
-    /** Version of Evenkeel that wrote the log; empty if something else did. */
+    /** Returns the version of Evenkeel that wrote the log; empty if another engine wrote it. */
     public String engineVersion() {
         return engineVersion;
     }
@@ -221,7 +221,7 @@ public final class ApplicationLog {
         return Collections.unmodifiableList(planChanges);
     }
 
-    /** {@code unknown} where the log lacks it. */
+    /** Returns {@code unknown} if the log lacks it. */
     public String sparkVersion() {
         return sparkVersion.isEmpty() ? "unknown" : sparkVersion;
     }

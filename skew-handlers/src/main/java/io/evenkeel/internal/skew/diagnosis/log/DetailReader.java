@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what goes into {@link ApplicationDetails}. Stateless. */
+/** Reads events into {@link ApplicationDetails}. Stateless. */
 final class DetailReader {
 
     private static final int MAX_TEXT = 4_000;

@@ -26,7 +26,7 @@ final class FieldNames {
         byte[] known = bytes[slot];
         if (known == null || !Arrays.equals(known, 0, known.length, buffer, from, to)) {
             bytes[slot] = Arrays.copyOfRange(buffer, from, to);
-            // A switch finds the very constant at once.
+            // Interning lets a switch match its constant by identity.
             names[slot] = new String(buffer, from, length, StandardCharsets.UTF_8).intern();
         }
         return names[slot];

@@ -1,4 +1,4 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
-/** A key that has many of a shuffle's records, as an engine's log names it: between two bounds. */
+/** A key with many of a shuffle's records, and the bounds on its count that the engine logged. */
 public record HotKeyLog(String key, long atLeast, long atMost) {}

@@ -258,7 +258,7 @@ final class JsonCursor {
                 || letter == 'E';
     }
 
-    /** Skips past the bracket that closes so many levels. */
+    /** Skips past the bracket that closes {@code levels} levels. */
     private void skipTo(int levels) {
         int open = levels;
         while (place < end) {

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
-/** A number that a log gives for every task; times are milliseconds. */
+/** A metric that a log records for every task; times are milliseconds. */
 public enum Measure {
     LAUNCHED,
     FINISHED,
@@ -17,17 +17,17 @@ public enum Measure {
     OUTPUT_RECORDS,
     MEMORY_SPILL_BYTES,
     DISK_SPILL_BYTES,
-    /** The most that joins, sorts and aggregations held at once; 0 before Spark 3. */
+    /** The peak execution memory of joins, sorts and aggregations; 0 before Spark 3. */
     PEAK_MEMORY_BYTES,
     /** Time before the task's own code: loading classes and the program. */
     LOAD_MILLIS,
-    /** Of the join or explode in the task that put out most; 0 where the log lacks it. */
+    /** The output rows of the task's join or explode with the largest output; 0 if the log lacks it. */
     MADE_RECORDS,
-    /** Of the filter in the task that let most through; 0 where the log lacks it. */
+    /** The output rows of the task's filter with the largest output; 0 if the log lacks it. */
     KEPT_RECORDS,
     /** CPU time of the task's thread, without that of Python workers; 0 before Spark 2.1. */
     CPU_NANOS,
-    /** From here on only where details are read. */
+    /** This and the following measures are read only if details are requested. */
     TASK_ID,
     LOAD_CPU_NANOS,
     RESULT_BYTES,

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
 /**
- * How much of a log is held in memory.
+ * Limits on how much of a log is held in memory.
  *
  * @param maxLineBytes longer lines are skipped and counted
- * @param maxTasks task ends of one application beyond it are counted but not measured; one takes about 150 bytes
+ * @param maxTasks further task ends of an application are counted but not measured; each needs about 150 bytes
  */
 public record ParseLimits(int maxLineBytes, int maxTasks) {
 

@@ -3,11 +3,10 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.util.Locale;
 
 /**
- * The accumulators that count what operators put out, for those that make another number of rows than they take in. Confined
- * to one thread.
+ * The accumulators that count the output rows of operators that change the row count. Confined to one thread.
  *
- * @param made of joins, {@code explode} and the like, which can put out more
- * @param kept of filters, which put out less
+ * @param made those of joins, {@code explode} and the like, which can add rows
+ * @param kept those of filters, which remove rows
  */
 record RowMakers(LongSet made, LongSet kept) {
 

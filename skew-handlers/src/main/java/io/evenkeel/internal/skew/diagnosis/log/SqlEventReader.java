@@ -73,7 +73,7 @@ final class SqlEventReader {
         return () -> application.endings().queryEnded(execution, ended, error);
     }
 
-    /** Pairs of an accumulator's id and its value, for what the driver counts itself, such as files. */
+    /** Reads pairs of accumulator id and value for driver-side metrics, such as file counts. */
     private static Runnable driverMetrics(JsonCursor json, ApplicationLog application) {
         List<long[]> updates = new ArrayList<>();
         while (json.nextField()) {

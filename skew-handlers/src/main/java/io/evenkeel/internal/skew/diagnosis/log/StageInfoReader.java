@@ -92,7 +92,7 @@ final class StageInfoReader {
         }
     }
 
-    /** Those that belong to operators of a SQL plan; and, for details, those of the program. */
+    /** Reads the accumulators of SQL operators and, if details are requested, those of the program. */
     private void readAccumulables(JsonCursor json) {
         if (!json.enterArray()) {
             return;

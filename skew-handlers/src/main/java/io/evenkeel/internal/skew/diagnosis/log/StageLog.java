@@ -23,7 +23,7 @@ public final class StageLog {
     private int speculativeWins;
     private int repeated;
     private int unmeasured;
-    /** Rows of tasks that have ended, while others are shown. */
+    /** The number of rows for ended tasks, while running tasks are shown. */
     private int ended;
 
     String name = "";
@@ -35,7 +35,7 @@ public final class StageLog {
     List<RddInfo> rdds = List.of();
     List<Integer> parents = List.of();
     List<CounterLog> counters = List.of();
-    /** Ids of accumulators, ascending, and what they had summed up when the stage ended; 0 before that. */
+    /** Accumulator ids, ascending, and their values when the stage ended; 0 before that. */
     long[] accumulators = {};
 
     long[] accumulated = {};
@@ -52,8 +52,8 @@ public final class StageLog {
     }
 
     /**
-     * Keeps tasks whose end the log lacks: with the time until the stage or the log ended, or until another attempt had done
-     * what they were to do. Of others in a stage that succeeded, only the end was lost.
+     * Adds tasks whose end the log lacks, with their time until the stage or the log ended, or until another attempt
+     * finished their partition. For the other tasks of a successful stage, only the end event was lost.
      */
     void finish(long logEnded) {
         long last = completed > 0 ? completed : logEnded;
@@ -190,7 +190,7 @@ public final class StageLog {
         return List.copyOf(failures);
     }
 
-    /** Returns how many attempts ended so. */
+    /** Returns the number of attempts with this outcome. */
     public int count(TaskOutcome outcome) {
         return outcomes[outcome.ordinal()];
     }
@@ -209,10 +209,7 @@ public final class StageLog {
         return running.size();
     }
 
-    /**
-     * Returns the program's own accumulators, and what they had summed up when the stage ended; only where details are
-     * read.
-     */
+    /** Returns the program's accumulators, with their values when the stage ended; only if details are read. */
     public List<CounterLog> counters() {
         return counters;
     }

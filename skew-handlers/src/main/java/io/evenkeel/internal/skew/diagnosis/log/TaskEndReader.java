@@ -11,7 +11,9 @@ final class TaskEndReader {
     private final TaskEnd task = new TaskEnd();
     private RowMakers makers = new RowMakers();
 
-    /** @param detailed whether measures are read that only pages show */
+    /**
+     * @param detailed whether to read measures that only the web UI shows
+     */
     TaskEndReader(boolean detailed) {
         this.detailed = detailed;
     }

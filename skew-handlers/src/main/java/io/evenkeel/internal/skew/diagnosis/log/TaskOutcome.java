@@ -7,6 +7,6 @@ public enum TaskOutcome {
     FAILED,
     /** Also an attempt that was denied to commit. */
     KILLED,
-    /** It had not ended when the log did; it counts with the time it ran until then. */
+    /** Still running at the end of the log; it counts with its run time until then. */
     RUNNING
 }

@@ -68,7 +68,7 @@ public final class TaskTable {
         return times;
     }
 
-    /** Takes out all rows from this one on. */
+    /** Removes all rows from this one on. */
     void cut(int from) {
         for (long[] column : columns) {
             if (column != null) {
@@ -96,7 +96,7 @@ public final class TaskTable {
         return column == null ? 0 : column[row];
     }
 
-    /** From launch to finish as the driver saw it; at least 0. */
+    /** Returns the time from launch to finish as the driver saw it; at least 0. */
     public long durationMillis(int row) {
         return Math.max(0, get(row, Measure.FINISHED) - get(row, Measure.LAUNCHED));
     }

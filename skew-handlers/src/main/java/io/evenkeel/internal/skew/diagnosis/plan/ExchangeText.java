@@ -25,7 +25,7 @@ record ExchangeText(String text) {
 
     private static final Pattern EXPRESSION_ID = Pattern.compile("#\\d+L?");
 
-    /** Returns whether the program gave the number of partitions. */
+    /** Returns whether the program specified the number of partitions. */
     boolean isProgram() {
         boolean unmarked = text.matches(".*RoundRobinPartitioning\\(\\d+\\)\\s*");
         return text.contains("REPARTITION_BY_NUM")
@@ -84,7 +84,7 @@ record ExchangeText(String text) {
                 .toList();
     }
 
-    /** Splits a list of expressions at its outer commas, without the numbers that Spark gives them. */
+    /** Splits a list of expressions at its outer commas, and removes Spark's expression ids. */
     static List<String> expressions(String list) {
         List<String> columns = new ArrayList<>();
         int depth = 0;

@@ -8,11 +8,11 @@ public enum PartitionedBy {
     ADAPTIVE,
     /** A number in the program: {@code repartition(n)}, or the argument of an operator on RDDs. */
     PROGRAM,
-    /** {@code coalesce(n)}, which lets few tasks do all that comes before it, too. */
+    /** {@code coalesce(n)}, which also makes few tasks run all upstream operators. */
     COALESCE,
     /** The operator needs all rows in one task. */
     SINGLE,
-    /** How files were split. */
+    /** The input file splits. */
     FILES,
     /** A table that is read through JDBC. */
     JDBC,

@@ -3,10 +3,10 @@ package io.evenkeel.internal.skew.diagnosis.plan;
 import java.util.List;
 
 /**
- * How the rows of a stage came to its tasks.
+ * The partitioning of a stage's input.
  *
- * @param number the number that was requested; 0 if the log lacks it
- * @param keys columns or expressions by which a shuffle divided them; empty without any
+ * @param number the requested partition count; 0 if the log lacks it
+ * @param keys the columns or expressions that a shuffle partitioned by; empty if there are none
  */
 public record Partitioning(PartitionedBy by, int number, List<String> keys) {
 

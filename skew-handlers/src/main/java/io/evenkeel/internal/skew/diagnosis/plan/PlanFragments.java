@@ -98,7 +98,7 @@ final class PlanFragments {
         return places;
     }
 
-    /** Without metrics, by the names that datasets have from the operators that made them. */
+    /** Without metrics, matches operators by the names that RDDs inherit from them. */
     private void countNames(StageLog stage, Map<Integer, Integer> hits) {
         for (RddInfo rdd : stage.rdds()) {
             Matcher codegen = CODEGEN.matcher(rdd.operator());
@@ -135,7 +135,7 @@ final class PlanFragments {
         return nodes.get(place);
     }
 
-    /** Returns the operator that takes the rows of another, if it ran in the same stage. */
+    /** Returns the operator that consumes the rows of another, if it ran in the same stage. */
     Optional<Integer> above(int place) {
         int parent = nodes.get(place).parent();
         return parent < 0 || fragments[parent] != fragments[place] ? Optional.empty() : Optional.of(parent);

@@ -55,7 +55,9 @@ final class SqlPlan {
                 write(nodes)));
     }
 
-    /** Returns the operator that the rows were moved for; in a stage that reads no shuffle the one that reads them. */
+    /**
+     * Returns the operator that required the shuffle; in a stage that reads no shuffle, the one that reads the input.
+     */
     private Reader reader(List<Integer> places) {
         Optional<Reader> best = Optional.empty();
         for (int place : places) {

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 /**
  * The plan of a stage.
  *
- * @param operator that decides which task gets which row, such as {@code reduceByKey} or {@code SortMergeJoin}; empty
- *     if unknown
- * @param kind what that operator does, as far as remedies differ
+ * @param operator the operator that determines the partitioning, such as {@code reduceByKey} or {@code SortMergeJoin};
+ *     empty if unknown
+ * @param kind the kind of that operator, as far as remedies differ
  * @param detail the operator with its arguments, from the SQL plan; empty without one
  * @param callSite line of the program; empty if unknown
  * @param parents the stages whose shuffle it reads
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param streaming whether it belongs to a micro-batch of a streaming query
  * @param query description of that query; empty without one
  * @param nodes operators of the SQL plan that ran in it, last to run first; empty without one
- * @param lineage the same with all operators below them, in other stages, too
+ * @param lineage these operators and all below them, including those of other stages
  * @param write the files it writes
  */
 public record StagePlan(
@@ -36,7 +36,7 @@ public record StagePlan(
         List<PlanNode> lineage,
         Optional<FileWrite> write) {
 
-    /** Such as {@code hdfs://host/orders} or {@code file:/orders}; a path may have blanks. */
+    /** Matches paths such as {@code hdfs://host/orders} or {@code file:/orders}; a path may contain spaces. */
     private static final Pattern PATH = Pattern.compile("[A-Za-z][\\w+.-]*:/|/");
 
     /** Copies the lists. */
@@ -61,7 +61,7 @@ public record StagePlan(
         return Steps.of(nodes);
     }
 
-    /** Paths of the files that it reads itself, as far as the SQL plan names them. */
+    /** Returns the paths of the files that it reads directly, as far as the SQL plan names them. */
     public List<String> files() {
         return ownSteps().sources().stream()
                 .filter(source -> PATH.matcher(source).lookingAt())
@@ -73,7 +73,7 @@ public record StagePlan(
         return nodes.stream().filter(node -> node.name().contains(word)).findFirst();
     }
 
-    /** Returns the operator that says more about a stage than its source does; empty if the stage reads a shuffle. */
+    /** Returns the operator that describes a stage better than its source; empty if the stage reads a shuffle. */
     public Optional<PlanNode> mainStep() {
         return kind == OperatorKind.SCAN || kind == OperatorKind.OTHER
                 ? Stream.of("Coalesce", "Python", "Join", "Generate")

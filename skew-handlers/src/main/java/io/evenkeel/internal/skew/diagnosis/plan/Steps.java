@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The computations of a stage and all earlier stages, without the numbers that Spark gives to columns and plans.
+ * The computations of a stage and all upstream stages, without Spark's expression and plan ids.
  *
- * @param sources what is read, such as paths of files
- * @param conditions of filters and joins
- * @param early those that rows passed before the first function was called for each of them
- * @param expressions that are evaluated for each row
- * @param aggregations keys and functions of them
+ * @param sources the inputs, such as file paths
+ * @param conditions the predicates of filters and joins
+ * @param early the predicates that are applied before the first per-row function call
+ * @param expressions the expressions that are evaluated for each row
+ * @param aggregations the grouping keys and aggregate functions
  */
 public record Steps(
         Set<String> sources,
@@ -29,7 +29,7 @@ public record Steps(
     public static final Steps NONE = new Steps(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     private static final Pattern LOCATION = Pattern.compile("Location: \\w+(?:\\s?\\(\\d+ paths\\))?\\s?\\[([^\\],]+)");
-    /** Which directories of a table are read at all. */
+    /** Matches the partition filters, which select the directories of a table to read. */
     private static final Pattern DIRECTORIES = Pattern.compile("PartitionFilters: \\[([^\\]]+)");
 
     private static final Pattern EXPRESSION_ID = Pattern.compile("#\\d+L?|plan_id=\\d+|\\[id=\\d+\\]");
@@ -125,8 +125,8 @@ public record Steps(
     }
 
     /**
-     * Returns whether both compute nearly the same. Spark leaves out what an action doesn't need, so one may do less;
-     * but where their conditions differ, they must have an expression in common that each row costs.
+     * Returns whether both compute nearly the same. Spark prunes what an action doesn't need, so one may do less; but
+     * if their predicates differ, they must share a per-row expression.
      */
     public boolean isLike(Steps other) {
         boolean shares = expressions.stream().anyMatch(other.expressions::contains);
@@ -135,7 +135,7 @@ public record Steps(
                 && (conditions.equals(other.conditions) || (contains && shares));
     }
 
-    /** Returns whether both call the same functions for the same rows, whatever they pick or sum up from it. */
+    /** Returns whether both call the same functions on the same rows, regardless of later selection or aggregation. */
     public boolean sharesCalls(Steps other) {
         boolean contains = early.containsAll(other.early) || other.early.containsAll(early);
         return contains && likeness(called(), other.called()) >= ALIKE;
@@ -150,7 +150,7 @@ public record Steps(
         return CALL.matcher(expression).find();
     }
 
-    /** Returns the part of the shorter one's calculations that the other has, too; 0 if one has none. */
+    /** Returns the fraction of the smaller set of calculations that the other also has; 0 if one is empty. */
     private static double likeness(Set<String> own, Set<String> others) {
         int shorter = Math.min(own.size(), others.size());
         long same = own.stream().filter(others::contains).count();
@@ -163,7 +163,7 @@ public record Steps(
         return all;
     }
 
-    /** Returns whether all it reads are numbers that Spark made itself: many programs begin so, for different rows. */
+    /** Returns whether all sources are generated ranges. Many programs start with one, to produce different rows. */
     public boolean isGenerated() {
         return sources.stream().allMatch(source -> source.startsWith("Range "));
     }

@@ -22,7 +22,7 @@ public final class Phase {
     private final long end;
     private final long replayed;
 
-    /** Takes stages in the order of their starts. */
+    /** Accepts stages in the order of their starts. */
     Phase(List<StageLoad> stages) {
         this.stages = List.copyOf(stages);
         this.end = stages.stream().mapToLong(StageLoad::end).max().orElseThrow();
@@ -87,7 +87,7 @@ public final class Phase {
         return parts;
     }
 
-    /** Takes what is left of each stage of the phase, in their order. */
+    /** Accepts the remaining load of each stage of the phase, in their order. */
     private List<StageLoad> shortened(List<StageLoad> rest, Map<StageLoad, StageLoad> repaired) {
         return IntStream.range(0, rest.size())
                 .mapToObj(i -> {

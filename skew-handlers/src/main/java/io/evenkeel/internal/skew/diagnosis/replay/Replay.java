@@ -13,7 +13,7 @@ public final class Replay {
     private final List<Phase> phases = new ArrayList<>();
     private final Map<StageLoad, Phase> phaseOf = new HashMap<>();
 
-    /** Takes all stage attempts, in any order. */
+    /** Accepts all stage attempts, in any order. */
     public Replay(List<StageLoad> stages) {
         List<StageLoad> overlapping = new ArrayList<>();
         long end = Long.MIN_VALUE;
@@ -52,7 +52,7 @@ public final class Replay {
                 .sum();
     }
 
-    /** Returns how many milliseconds earlier it ends with so many times the cores; negative for fewer. */
+    /** Returns how many milliseconds earlier it ends with {@code factor} times the cores; negative for fewer. */
     public long savingWithCores(double factor) {
         return phases.stream()
                 .mapToLong(phase -> phase.saving(stage -> stage.withCores(factor)))

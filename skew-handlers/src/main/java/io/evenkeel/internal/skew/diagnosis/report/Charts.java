@@ -24,7 +24,7 @@ final class Charts {
 
     private Charts() {}
 
-    /** When the longest stages ran. */
+    /** Draws the timeline of the longest stages. */
     static void timeline(Html html, ApplicationVerdict application) {
         List<StageVerdict> shown = application.stages().stream()
                 .sorted(Comparator.comparing((StageVerdict stage) -> !stage.isFinding())
@@ -81,7 +81,7 @@ final class Charts {
         html.raw("</svg></div>\n");
     }
 
-    /** How long the tasks of a stage took, with median, upper quartile and maximum. */
+    /** Draws the task durations of a stage, with median, upper quartile and maximum. */
     static void tasks(Html html, StageVerdict stage) {
         List<Integer> steps = stage.durationHistogram();
         Distribution time = stage.durations();
@@ -128,7 +128,7 @@ final class Charts {
         html.raw("</svg></div>\n");
     }
 
-    /** The stage's time as it is and without the cause of its class. */
+    /** Draws the stage's actual time and its time without the cause of its class. */
     static void makespan(Html html, StageVerdict stage) {
         if (!stage.savesTime()) {
             return;
@@ -159,7 +159,7 @@ final class Charts {
         html.raw("</svg></div>\n");
     }
 
-    /** The hot keys of what a stage reads: at least the dark part of a bar, at most all of it. */
+    /** Draws the hot keys of a stage's input. The dark part of a bar is the lower bound, the whole bar the upper. */
     static void hotKeys(Html html, StageVerdict stage) {
         List<HotKey> keys = stage.hotKeys();
         if (keys.isEmpty()) {
@@ -174,7 +174,7 @@ final class Charts {
                         .toList());
     }
 
-    /** A bar per key: at least the dark part, at most all of it. */
+    /** Draws a bar per key. The dark part is the lower bound, the whole bar the upper. */
     static void bars(Html html, String label, List<PageParts.Bar> bars) {
         open(
                 html,
@@ -198,7 +198,7 @@ final class Charts {
         html.raw("</svg></div>\n");
     }
 
-    /** Lines from top to bottom, with the time below each. */
+    /** Draws vertical grid lines, with the time below each. */
     static void axis(Html html, double height, long millis) {
         long step = TimeTicks.step(millis);
         for (long tick = 0; tick <= millis; tick += step) {

@@ -23,7 +23,7 @@ public final class ComparisonReport {
 
     private ComparisonReport() {}
 
-    /** As text for people: the whole run, then the stages that changed most. */
+    /** Writes the comparison as text: the whole run, then the stages that changed most. */
     public static void text(Comparison comparison, PrintStream out) {
         ApplicationVerdict before = comparison.before();
         ApplicationVerdict after = comparison.after();
@@ -57,7 +57,7 @@ public final class ComparisonReport {
         }
     }
 
-    /** Stages whose class changed, then those whose time changed most. */
+    /** Returns the stages whose class changed, then those whose time changed most. */
     static List<Comparison.Pair> ranked(Comparison comparison) {
         return comparison.pairs().stream()
                 .sorted(Comparator.comparing(Comparison.Pair::changedClass)
@@ -115,7 +115,7 @@ public final class ComparisonReport {
         return application.name().isEmpty() ? application.source() : application.name();
     }
 
-    /** As JSON for tools. */
+    /** Returns the comparison as JSON. */
     public static String json(Comparison comparison) {
         StringWriter text = new StringWriter();
         JsonFactory factory =

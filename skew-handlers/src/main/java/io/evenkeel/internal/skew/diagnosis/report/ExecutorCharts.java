@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Draws what ran on which executor, over time. Stateless. */
+/** Draws the tasks of each executor over time. Stateless. */
 final class ExecutorCharts {
 
     private static final double LANE = 26;
@@ -21,7 +21,7 @@ final class ExecutorCharts {
 
     private ExecutorCharts() {}
 
-    /** How many tasks each executor ran at once; the full height of a lane stands for all its cores. */
+    /** Draws how many tasks each executor ran at once; the full height of a lane represents all its cores. */
     static void busy(Html html, ApplicationVerdict application) {
         List<ExecutorLane> lanes = application.lanes();
         if (lanes.isEmpty() || application.millis() <= 0) {
@@ -76,7 +76,7 @@ final class ExecutorCharts {
         }
     }
 
-    /** Each task of a stage as a bar, by executor, where it ran beside others below them. */
+    /** Draws each task of a stage as a bar, grouped by executor, with concurrent tasks stacked. */
     static void tasks(Html html, StageVerdict stage) {
         Map<String, List<List<TaskBar>>> executors = rows(stage.bars());
         int rows = executors.values().stream().mapToInt(List::size).sum();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Draws the stages of a query as boxes, from what is read at the top to the result at the bottom, each with its operators,
- * their rows, its time and its skew. Confined to one thread.
+ * Draws the stages of a query as boxes, from the sources at the top to the result at the bottom, each with its
+ * operators, their rows, its time and its skew. Confined to one thread.
  */
 final class GraphChart {
 
@@ -47,7 +47,7 @@ final class GraphChart {
         chart.draw();
     }
 
-    /** A stage is placed below all that it reads from; ids of stages grow along the way of the rows, but not always. */
+    /** Places each stage below all of its inputs. Stage ids usually grow downstream, but not always. */
     private void findLayers() {
         for (int round = 0; round < layers.length; round++) {
             boolean changed = false;
@@ -106,7 +106,7 @@ final class GraphChart {
         height = y - BETWEEN + 4;
     }
 
-    /** Under the boxes it reads from. */
+    /** Returns the preferred horizontal position of a box: under its inputs. */
     private double wanted(int box) {
         return graph.edges().stream()
                 .filter(edge -> edge.to() == box)

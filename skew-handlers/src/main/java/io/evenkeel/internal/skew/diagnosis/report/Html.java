@@ -7,7 +7,7 @@ public final class Html {
 
     private final StringBuilder page = new StringBuilder(64 << 10);
 
-    /** Markup that this package wrote itself. */
+    /** Appends trusted markup that this package generated. */
     public Html raw(String markup) {
         page.append(markup);
         return this;
@@ -45,7 +45,7 @@ public final class Html {
         return raw("</tr>\n");
     }
 
-    /** Lines of code. */
+    /** Appends a block of code. */
     Html code(String title, String code) {
         if (!code.isEmpty()) {
             element("h4", title);

@@ -20,8 +20,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Writes a report as one HTML file that needs no network: verdict first, then when the stages ran, what is wrong with
- * which, and the numbers behind it. Light and dark, printable, usable by keyboard and screen reader.
+ * Writes a report as one self-contained HTML file: the verdict, then the stage timeline, the problems of each stage,
+ * and the supporting numbers. Has light and dark themes, is printable, and supports keyboards and screen readers.
  */
 public final class HtmlReport {
 
@@ -55,7 +55,7 @@ public final class HtmlReport {
         html.raw("</main>\n<script>\n" + resource("report.js") + "</script>\n</body>\n</html>\n");
     }
 
-    /** The page up to its first heading. */
+    /** Writes the page up to its first heading. */
     static void head(Html html, String title) {
         html.raw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")

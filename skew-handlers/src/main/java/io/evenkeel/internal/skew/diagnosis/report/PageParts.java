@@ -24,13 +24,13 @@ public final class PageParts {
         return HtmlReport.resource("report.css");
     }
 
-    /** When the stages of an application ran, and how busy its executors were. */
+    /** Draws the stage timeline of an application and the utilization of its executors. */
     public static void times(Html html, ApplicationVerdict application) {
         Charts.timeline(html, application);
         ExecutorCharts.busy(html, application);
     }
 
-    /** The stages of a query or job as boxes. */
+    /** Draws the stages of a query or job as boxes. */
     public static void graph(Html html, PlanGraph graph) {
         GraphChart.draw(html, graph);
     }
@@ -40,7 +40,7 @@ public final class PageParts {
         HtmlReport.finding(html, stage);
     }
 
-    /** Bars of hot keys or the like. */
+    /** Draws bars, such as those of hot keys. */
     public static void bars(Html html, String label, List<Bar> bars) {
         Charts.bars(html, label, bars);
     }

@@ -277,7 +277,7 @@ public final class TextReport {
         notes.forEach(note -> paragraph(INDENT, note));
     }
 
-    /** Writes a text from anywhere, without control characters and wrapped at blanks. */
+    /** Writes untrusted text, without control characters and wrapped at spaces. */
     private void paragraph(String indent, String text) {
         wrap(PlainText.line(text), width - indent.length()).forEach(line -> out.println(indent + line));
     }
