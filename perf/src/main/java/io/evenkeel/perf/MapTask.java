@@ -171,7 +171,7 @@ final class MapTask implements AutoCloseable {
         return new TaskDescription(new JobId(0), attempt, program, () -> split, null, Map.of(), 0);
     }
 
-    /** Runs it, deletes what it wrote, and says how many bytes that were. */
+    /** Runs the task, deletes its output, and returns the number of bytes written. */
     long run() throws IOException {
         TaskOutcome outcome = new TaskRun(description, services).run();
         if (outcome instanceof TaskOutcome.Mapped mapped) {

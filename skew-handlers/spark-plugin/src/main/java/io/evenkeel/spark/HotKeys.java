@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Reports which keys skew an Apache Spark job, the cost of the skew and its remedies. The job needs no change:
  * {@code --jars evenkeel-spark-VERSION.jar --conf spark.plugins=io.evenkeel.spark.HotKeys}.
  *
- * <p>Only this class is compiled for Java 8, so that a job on a Java too old for the rest runs unchanged.
+ * <p>This class is compiled for Java 8, so that a job on a Java too old for the rest runs unchanged.
  */
 public final class HotKeys implements SparkPlugin {
 

@@ -26,7 +26,7 @@ public final class LogLines implements AutoCloseable {
     private final InputStream in;
     private final int maxLineBytes;
     private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
-    /** Where the next line begins. */
+    /** The offset of the next line. */
     private int position;
 
     private int start;

@@ -184,7 +184,7 @@ final class StragglerRule {
             }
         }
         Distribution wave = Distribution.of(Arrays.copyOf(durations, first));
-        first = Math.min(first, cores); // a core gets its next task a little before the end of the last is written
+        first = Math.min(first, cores); // a core gets its next task shortly before the last one's end is logged
         boolean laterWaves = slow.length >= first + Math.max(1, first / 2);
         boolean isAlike = wave.max() < STRONG_RATIO * wave.median(); // otherwise some have another cause
         return laterWaves && isAlike && extraFirst >= MOST * extraMillis && slowFirst >= HALF * first;
