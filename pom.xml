@@ -358,7 +358,7 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Each module has a test that holds it to the architecture. -->
+    <!-- Each module has a test that enforces the architecture. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit6</artifactId>
@@ -390,7 +390,7 @@
           <version>3.11.0</version>
         </plugin>
         <plugin>
-          <!-- Of what programs use, and nothing else. -->
+          <!-- Only the public API. -->
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <executions>
@@ -487,7 +487,7 @@
             <!-- processing: annotations without a processor are fine. serial: lambdas and engine values never outlive one version. -->
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-XDcompilePolicy=simple</arg>
-            <!-- Texts put together by calls in place, as in the JDK itself: each kind linked at run time costs a start 0.3 ms. -->
+            <!-- Inline string concatenation, as in the JDK itself: each shape that is linked at run time adds 0.3 ms to start-up. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
           </compilerArgs>
@@ -552,7 +552,7 @@
 
   <profiles>
     <profile>
-      <!-- Without another profile only: who installs the engine needs no benchmarks, and they have no long tests. -->
+      <!-- Active only without another profile: an installation needs no benchmarks, and they have no long tests. -->
       <id>benchmarks</id>
       <activation>
         <activeByDefault>true</activeByDefault>
@@ -742,7 +742,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Packs what users install, target/evenkeel-VERSION.tar.gz and .zip: mvn -Pquick,archive package -->
+      <!-- Builds the distribution, target/evenkeel-VERSION.tar.gz and .zip: mvn -Pquick,archive package -->
       <id>archive</id>
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>

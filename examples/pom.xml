@@ -45,7 +45,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- To be built before: what it leaves is a part of the distribution, and on no class path here. -->
+    <!-- Only for the build order: its output is part of the distribution, but on no class path here. -->
     <dependency>
       <groupId>io.evenkeel</groupId>
       <artifactId>evenkeel-io-parquet</artifactId>
@@ -151,7 +151,7 @@
       <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Another engine, to hold results against. -->
+    <!-- Another engine, to compare results with. -->
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>

@@ -123,7 +123,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
-      <!-- What a distribution needs besides its own jars: target/connector. -->
+      <!-- Collects the jars that the distribution needs besides its own, in target/connector. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

@@ -48,7 +48,7 @@
       <groupId>io.evenkeel</groupId>
       <artifactId>evenkeel-engine-core</artifactId>
     </dependency>
-    <!-- What it needs as a client, of 90 jars that it names. -->
+    <!-- Only the jars that a client needs, of the 90 that it declares. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-common</artifactId>
@@ -332,7 +332,7 @@
 
   <build>
     <plugins>
-      <!-- What a distribution needs besides its own jars: target/connector. -->
+      <!-- Collects the jars that the distribution needs besides its own, in target/connector. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -383,7 +383,7 @@
 
   <profiles>
     <profile>
-      <!-- Starts an HDFS, whose jars lie apart, as they have other versions of many classes in them. -->
+      <!-- Starts an HDFS on its own class path, since its jars contain other versions of many classes. -->
       <id>hdfs</id>
       <activation>
         <property>

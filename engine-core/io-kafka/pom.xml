@@ -51,7 +51,7 @@
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The broker's log tells what it did with transactions. -->
+    <!-- Tests read the broker's log to check what it did with transactions. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -69,7 +69,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
-      <!-- What a distribution needs besides its own jars: target/connector. -->
+      <!-- Collects the jars that the distribution needs besides its own, in target/connector. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

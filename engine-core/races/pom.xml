@@ -40,7 +40,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- What jcstress writes does not pass the checks of the build. -->
+          <!-- The code that jcstress generates does not pass the checks of the build. -->
           <failOnWarning>false</failOnWarning>
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.children="append">

@@ -19,7 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <archive.directory>${maven.multiModuleProjectDirectory}/target</archive.directory>
-    <!-- Has the texts of all licences that SPDX names. -->
+    <!-- Has the text of all licences that SPDX names. -->
     <cyclonedx-core.version>9.0.5</cyclonedx-core.version>
   </properties>
 
@@ -46,7 +46,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- All that lies in lib/, for the bill of materials and the licences. -->
+  <!-- Everything in lib/, for the bill of materials and the licences. -->
   <dependencies>
     <dependency>
       <groupId>io.evenkeel</groupId>
@@ -94,7 +94,7 @@
       <artifactId>evenkeel-spark</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- What programs depend on, for repository/. -->
+    <!-- The artifacts that programs depend on, for repository/. -->
     <dependency>
       <groupId>io.evenkeel</groupId>
       <artifactId>evenkeel</artifactId>

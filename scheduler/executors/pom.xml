@@ -57,7 +57,7 @@
 
   <build>
     <plugins>
-      <!-- What a distribution needs besides its own jars: target/connector. -->
+      <!-- Collects the jars that the distribution needs besides its own, in target/connector. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

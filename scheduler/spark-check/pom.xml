@@ -71,7 +71,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What starts a cluster, for engine-core/tables-check. -->
+        <!-- The code that starts a cluster, for engine-core/tables-check. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

@@ -35,7 +35,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- The oldest Spark that it is for, and no more of it than the compiler asks for. -->
+    <!-- The oldest supported Spark, and only the jars that the compiler needs. -->
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.12</artifactId>

@@ -46,7 +46,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Compiles what the report says to do, as it stands there; the version is that of Spark's own library. -->
+      <!-- Compiles the report's advice verbatim; the version is that of Spark's own library. -->
       <groupId>org.scala-lang</groupId>
       <artifactId>scala-compiler</artifactId>
       <version>${scala.version}</version>

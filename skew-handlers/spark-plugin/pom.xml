@@ -15,7 +15,7 @@
   <description>One jar for every Spark from 3.4 on, with all that it needs and Spark does not bring.</description>
 
   <properties>
-    <!-- The oldest that it runs on. What later ones have under other types is called by name. -->
+    <!-- The oldest supported Spark. Methods whose types differ in later ones are called by reflection. -->
     <spark.version>3.4.4</spark.version>
     <spark.scala>2.12</spark.scala>
     <test.forks>1</test.forks>
@@ -75,7 +75,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What Spark loads first can say on any Java why it does nothing. -->
+            <!-- The classes that Spark loads first run on any Java, so they can report an unsupported version. -->
             <id>compile-for-old-java</id>
             <phase>compile</phase>
             <goals>

@@ -29,9 +29,9 @@ final class Combining {
         if (parts == 1) {
             return rows.reduced(site, aggregate, Optional.of(combiner));
         }
-        PlanNode dealt = Numbering.<Pair<K, V>, Pair<Pair<K, Long>, V>>dealt(
+        PlanNode salted = Numbering.<Pair<K, V>, Pair<Pair<K, Long>, V>>salted(
                 rows, site, "fan out", parts, (part, row) -> new Pair<>(new Pair<>(row.key(), part), row.value()));
-        KeyedDataset<Pair<K, Long>, Object> combined = KeyedDataset.<Pair<K, Long>, V>ofPairs(rows.session, dealt)
+        KeyedDataset<Pair<K, Long>, Object> combined = KeyedDataset.<Pair<K, Long>, V>ofPairs(rows.session, salted)
                 .reduced(site, aggregate, Optional.of(combiner));
         SerializableFunction<Pair<Pair<K, Long>, Object>, K> key =
                 row -> row.key().key();

@@ -5,6 +5,7 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.exec.operator.NumberOperator;
 import io.evenkeel.internal.optimizer.Materializations.Countable;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.record.Pair;
 import java.util.TreeMap;
@@ -53,11 +54,15 @@ final class Numbering {
                         behind()));
     }
 
-    /** Maps each row together with a number below {@code numbers}, assigned round-robin. */
-    static <T, R> PlanNode dealt(
+    /**
+     * Maps each row together with a salt below {@code numbers}, assigned round-robin. Rows without a fixed order get one
+     * salt per partition, so that a recomputation assigns the same salts.
+     */
+    static <T, R> PlanNode salted(
             Dataset<T> rows, CallSite site, String name, int numbers, SerializableBiFunction<Long, T, R> function) {
         long[] first = IntStream.range(0, rows.node.partitions()).asLongStream().toArray();
         SerializableBiFunction<Long, T, R> wrapped = (number, row) -> function.apply(number % numbers, row);
-        return rows.pipeInOrder(site, new NumberOperator<>(name, first, 1, new long[0], wrapped));
+        long step = rows.node.determinism() == Determinism.UNORDERED ? 0 : 1;
+        return rows.pipe(site, new NumberOperator<>(name, first, step, new long[0], wrapped));
     }
 }

@@ -54,8 +54,7 @@ final class EnumCodec implements Codec<Object> {
         return constant(NAMES.read(in));
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"
-    }) // valueOf needs a specific enum type, which is known only at run time
+    @SuppressWarnings({"unchecked", "rawtypes"}) // valueOf needs a specific enum type, which is known only at run time
     private Object constant(String name) {
         try {
             return Enum.valueOf((Class) type, name);

@@ -30,7 +30,7 @@ public record StragglerSettings(
             4,
             1,
             1e6,
-            "A task is a straggler if its remaining work is so many times that of the median finished task, or four"
+            "A task is a straggler if its remaining work is this many times that of the median finished task, or four"
                     + " times as much while no slot is idle.");
 
     public static final Setting<Duration> MIN_REMAINING = Setting.duration(
@@ -44,7 +44,7 @@ public record StragglerSettings(
             0,
             0,
             1 << 20,
-            "For tests: splits every task that may be split, into slices of at most so many rows. 0 turns this off.");
+            "For tests: splits every task that may be split, into slices of at most this many rows. 0 turns this off.");
 
     public static StragglerSettings from(Configuration configuration) {
         return new StragglerSettings(

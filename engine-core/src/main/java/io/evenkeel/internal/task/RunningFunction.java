@@ -11,10 +11,8 @@ public final class RunningFunction {
             "io.evenkeel.file.",
             "io.evenkeel.internal.codec.",
             "io.evenkeel.internal.codegen.",
-            "io.evenkeel.internal.exec.project.",
             "io.evenkeel.internal.format.scan.",
             "io.evenkeel.internal.exec.",
-            "io.evenkeel.internal.exec.operator.",
             "io.evenkeel.internal.record.",
             "io.evenkeel.internal.sort.",
             "io.evenkeel.internal.task.");

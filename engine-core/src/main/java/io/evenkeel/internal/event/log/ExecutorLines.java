@@ -7,7 +7,7 @@ import tools.jackson.core.JsonGenerator;
 /** Writes the log's executor events. Stateless. */
 final class ExecutorLines {
 
-    /** Executors are in the driver's own process. */
+    /** Spark's format needs a host, but the engine's events do not name one. */
     static final String HOST = "localhost";
 
     /** Spark's reader rejects an address without a port; nothing listens there. */

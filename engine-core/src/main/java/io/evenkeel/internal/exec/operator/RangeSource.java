@@ -81,7 +81,7 @@ public record RangeSource(long start, long end, int partitions) implements RowSo
         public boolean forEachRemaining(Sink<? super Long> sink) throws Exception {
             while (next < end) {
                 context.checkCancelled();
-                long stop = Math.min(end, next + CHECK_EVERY);
+                long stop = next + Math.min(CHECK_EVERY, end - next);
                 long first = next;
                 while (next < stop) {
                     if (!sink.accept(next++)) {

@@ -277,6 +277,20 @@ class OperatorsTest {
     }
 
     @Nested
+    class RangeAtTheLargestLong extends RecordsContract<Long> {
+
+        @Override
+        protected Records<Long> open() {
+            return new RangeSource(Long.MAX_VALUE - 19, Long.MAX_VALUE, 1).open(0, new RecordedTask(0, 0));
+        }
+
+        @Override
+        protected List<Long> expected() {
+            return Stream.iterate(Long.MAX_VALUE - 19, row -> row + 1).limit(19).toList();
+        }
+    }
+
+    @Nested
     class Range extends RecordsContract<Long> {
 
         private final RangeSource source = new RangeSource(-10, 47, 3);

@@ -81,7 +81,7 @@ public sealed interface SchedulerEvent {
     record CommitRequested(TaskAttemptId attempt, ExecutorId executor) implements SchedulerEvent {}
 
     /**
-     * Time has passed; needed for speculation only.
+     * Time has passed; needed for speculation, executor exclusion and the locality wait.
      *
      * @param nowMillis any clock that does not go backwards
      */

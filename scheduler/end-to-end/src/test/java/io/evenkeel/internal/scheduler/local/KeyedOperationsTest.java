@@ -126,6 +126,13 @@ class KeyedOperationsTest {
                             groups, values -> values.stream().reduce(Long::max).orElseThrow()));
             assertThat(keyed.withHotKeyFanout(4).reduceByKey(Long::sum).collectAsMap())
                     .isEqualTo(mapped(groups, KeyedOperationsTest::sum));
+            KeyedDataset<?, Long> afterShuffle =
+                    keyed.partitionByHash().withHotKeyFanout(4).reduceByKey(Long::sum);
+            assertThat(afterShuffle.explain())
+                    .as("lost output can be recomputed")
+                    .contains("fan out")
+                    .doesNotContain("indeterminate");
+            assertThat(afterShuffle.collectAsMap()).isEqualTo(mapped(groups, KeyedOperationsTest::sum));
             assertThat(keyed.withHotKeyFanout(3)
                             .aggregate(Aggregators.count())
                             .withPartitions(2)

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.testing.Seeds;
 import java.io.File;
@@ -100,14 +101,20 @@ class LostExecutorsTest {
                 List<Long> executors = executors(spark);
                 CompletableFuture<Boolean> death =
                         CompletableFuture.supplyAsync(() -> kill(executors.get((int) (seed % executors.size()))));
-                assertThat(RandomPlan.counted(rows.collect()))
-                        .as("while one dies")
-                        .isEqualTo(expected);
+                assertRightOrRefused(rows, expected);
                 assertThat(death.get()).as("an executor was killed").isTrue();
-                assertThat(RandomPlan.counted(rows.collect()))
-                        .as("after a death")
-                        .isEqualTo(expected);
+                assertRightOrRefused(rows, expected);
             });
+        }
+    }
+
+    /** The output of mapPartitions on shuffled rows counts as indeterminate. Losing it may fail one run of a job. */
+    private static void assertRightOrRefused(KeyedDataset<Object, Long> rows, Map<String, Integer> expected) {
+        try {
+            assertThat(RandomPlan.counted(rows.collect())).isEqualTo(expected);
+        } catch (EngineException e) {
+            assertThat(e).hasMessageContaining("its input is indeterminate");
+            assertThat(rows.explain()).containsPattern("mapPartitions .*indeterminate");
         }
     }
 
