@@ -317,39 +317,42 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
 
     /** Returns the smallest row by a comparator, or empty if there are no rows. */
     public Optional<T> min(SerializableComparator<? super T> order) {
-        return smallest(checked("min", order), 1, order).stream().findFirst();
+        return onlyRow(smallest(checked("min", order), 1, order));
     }
 
     /** Returns the row with the smallest value of a field, or empty if there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> min(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("min", field);
-        return this.<C>smallestBy(site, 1, field, false).stream().findFirst();
+        return onlyRow(this.<C>smallestBy(site, 1, field, false));
     }
 
     /** Returns the smallest row by a serializable JDK comparator, or empty if there are no rows. */
     public Optional<T> min(Comparator<? super T> order) {
         CallSite site = CallSites.of("min");
-        return smallest(site, 1, CheckedComparator.<T>of(site, order)).stream().findFirst();
+        return onlyRow(smallest(site, 1, CheckedComparator.<T>of(site, order)));
     }
 
     /** Returns the row with the largest value of a field, or empty if there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> max(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("max", field);
-        return this.<C>smallestBy(site, 1, field, true).stream().findFirst();
+        return onlyRow(this.<C>smallestBy(site, 1, field, true));
     }
 
     /** Returns the largest row by a serializable JDK comparator, or empty if there are no rows. */
     public Optional<T> max(Comparator<? super T> order) {
         CallSite site = CallSites.of("max");
-        return smallest(site, 1, CheckedComparator.<T>of(site, order).reversed()).stream()
-                .findFirst();
+        return onlyRow(smallest(site, 1, CheckedComparator.<T>of(site, order).reversed()));
     }
 
     /** Returns the largest row by a comparator, or empty if there are no rows. */
     public Optional<T> max(SerializableComparator<? super T> order) {
         CallSite site = checked("max", order);
-        return smallest(site, 1, (left, right) -> order.compare(right, left)).stream()
-                .findFirst();
+        return onlyRow(smallest(site, 1, (left, right) -> order.compare(right, left)));
+    }
+
+    /** A row that is null gives an empty result, as it does in {@link #reduce}. */
+    private static <T> Optional<T> onlyRow(List<T> rows) {
+        return rows.isEmpty() ? Optional.empty() : Optional.ofNullable(rows.get(0));
     }
 
     /** Reduces the rows with an associative function. Returns empty if there are no rows. */

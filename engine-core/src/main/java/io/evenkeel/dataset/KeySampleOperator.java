@@ -24,6 +24,11 @@ record KeySampleOperator<K, V>(SerializableFunction<? super K, Double> fraction,
     }
 
     @Override
+    public DrawingOperator<Pair<K, V>, Pair<K, V>> withNewPlaces() {
+        return new KeySampleOperator<>(fraction, seed, new RowOffsets());
+    }
+
+    @Override
     public Records<Pair<K, V>> open(Records<Pair<K, V>> input, RowDraws draws) {
         return FilterOperator.filtered(input, pair -> {
             double share = fraction.apply(pair.key());

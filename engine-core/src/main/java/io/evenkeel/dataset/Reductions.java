@@ -3,6 +3,8 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.operator.DrawingOperator;
+import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -94,7 +96,9 @@ final class Reductions {
         Dataset.requirePartitions(site, partitions);
         if (made instanceof PipeNode pipe && pipe.callSite() == pipe.input().callSite()) {
             PlanNode changed = repartitioned(session, pipe.input(), partitions);
-            return new PipeNode(session.newNode(), pipe.callSite(), changed, pipe.operator(), pipe.promise());
+            Operator<?, ?> operator =
+                    pipe.operator() instanceof DrawingOperator<?, ?> sample ? sample.withNewPlaces() : pipe.operator();
+            return new PipeNode(session.newNode(), pipe.callSite(), changed, operator, pipe.promise());
         }
         if (made instanceof ReduceNode reduce) {
             Partitioning changed = reduce.exchanges().get(0).partitioning().withPartitions(partitions);

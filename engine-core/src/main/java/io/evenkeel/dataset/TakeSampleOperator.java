@@ -27,6 +27,11 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
     }
 
     @Override
+    public DrawingOperator<T, Pair<Double, T>> withNewPlaces() {
+        return new TakeSampleOperator<>(withReplacement, rows, seed, new RowOffsets());
+    }
+
+    @Override
     public Records<Pair<Double, T>> open(Records<T> input, RowDraws draws) throws Exception {
         PriorityQueue<Pair<Double, T>> first =
                 new PriorityQueue<>(Comparator.comparing(Pair<Double, T>::key).reversed());

@@ -132,10 +132,9 @@ final class CachedPairs {
         SerializableFunction<?, ?> function = map.function();
         if (function instanceof ToPair<?, ?, ?> pair) {
             return match(pipe.input(), input, pair.key(), pair.value())
-                    .map(match ->
-                            match.steps() == Projections.steps(pair.value()).size()
-                                    ? match.pairs()
-                                    : onPairs(pipe, match, new MapOperator<>(map.name(), match.value(pair))));
+                    .map(match -> match.value(pair.value()) instanceof PairValue
+                            ? match.pairs()
+                            : onPairs(pipe, match, new MapOperator<>(map.name(), match.value(pair))));
         } else if (map.name().equals("keys")) {
             return match(pipe.input(), input, function, null)
                     .map(match -> onPairs(pipe, match, new MapOperator<>(map.name(), match.key())));

@@ -12,6 +12,9 @@ public interface DrawingOperator<I, O> extends Operator<I, O> {
     /** Returns the offsets of its input rows. */
     RowOffsets places();
 
+    /** Returns the same operator for an input with other partitions, whose offsets are yet to be assigned. */
+    DrawingOperator<I, O> withNewPlaces();
+
     /** Opens the operator on its input; {@code draws} supplies the random numbers for the input's current row. */
     Records<O> open(Records<I> input, RowDraws draws) throws Exception;
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.Records;
@@ -90,19 +91,31 @@ public record ProcessOperator<I>(List<String> command) implements Operator<I, St
             return line;
         }
 
-        /** A program may end before it has read everything. */
+        private interface Write {
+            void run() throws IOException;
+        }
+
         private void feed() throws Exception {
-            try (BufferedWriter to =
-                    new BufferedWriter(new OutputStreamWriter(program.input(), StandardCharsets.UTF_8))) {
-                input.forEachRemaining(row -> {
-                    to.write(String.valueOf(row));
-                    to.write('\n');
-                    return program.isAlive();
-                });
+            // The program's input is closed with it if the rows fail.
+            BufferedWriter to = new BufferedWriter(new OutputStreamWriter(program.input(), StandardCharsets.UTF_8));
+            input.forEachRemaining(row -> {
+                String line = String.valueOf(row);
+                return isWritten(() -> to.append(line).append('\n')) && program.isAlive();
+            });
+            isWritten(to::close);
+        }
+
+        /** Returns false if a write fails because the program has ended before reading everything, which it may. */
+        @CanIgnoreReturnValue
+        private boolean isWritten(Write write) throws Exception {
+            try {
+                write.run();
+                return true;
             } catch (IOException e) {
                 if (!program.endsSoon()) {
                     throw e;
                 }
+                return false;
             }
         }
 

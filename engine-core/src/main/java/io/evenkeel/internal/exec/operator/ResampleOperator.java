@@ -25,6 +25,11 @@ public record ResampleOperator<T>(double fraction, long seed, RowOffsets places)
     }
 
     @Override
+    public DrawingOperator<T, T> withNewPlaces() {
+        return new ResampleOperator<>(fraction, seed, new RowOffsets());
+    }
+
+    @Override
     public Records<T> open(Records<T> input, RowDraws draws) {
         return new Resampled<>(input, draws, fraction, seed);
     }

@@ -24,6 +24,11 @@ public record SampleOperator<T>(String name, double from, double to, long seed, 
     }
 
     @Override
+    public DrawingOperator<T, T> withNewPlaces() {
+        return new SampleOperator<>(name, from, to, seed, new RowOffsets());
+    }
+
+    @Override
     public Records<T> open(Records<T> input, RowDraws draws) {
         SerializablePredicate<T> isDrawn = row -> {
             double number = draws.next(seed);

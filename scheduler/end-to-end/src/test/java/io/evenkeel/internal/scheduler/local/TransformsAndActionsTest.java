@@ -8,11 +8,13 @@ import io.evenkeel.dataset.ApproximateCount;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.Histogram;
+import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,6 +215,41 @@ class TransformsAndActionsTest {
     void programsAreGivenRows() {
         assertThat(session.range(0, 5).coalesce(1).pipe(List.of("sort", "-rn")).collect())
                 .containsExactly("4", "3", "2", "1", "0");
+    }
+
+    @Test
+    void aFailureBeforeAPipeFailsTheJobButAProgramMayStopReading() {
+        Dataset<Long> failing = session.range(0, 1_000).coalesce(1).map(n -> {
+            if (n == 500) {
+                throw new IOException("no such row");
+            }
+            return n;
+        });
+        assertThatThrownBy(failing.pipe(List.of("cat"))::count).hasMessageContaining("no such row");
+        assertThat(session.range(0, 300_000)
+                        .coalesce(1)
+                        .pipe(List.of("head", "-n", "2"))
+                        .collect())
+                .containsExactly("0", "1");
+    }
+
+    @Test
+    void aLimitOfSortedCachedPairsKeepsTheirKeys() {
+        KeyedDataset<Long, String> pairs = session.range(0, 100).keyBy(n -> n).mapValues(n -> "v" + n);
+        assertThat(pairs.cache().count()).isEqualTo(100);
+        assertThat(pairs.sortByKey().limit(2).collect()).containsExactly(Pair.of(0L, "v0"), Pair.of(1L, "v1"));
+        assertThat(pairs.mapValues(String::length)
+                        .sortByKeyDescending()
+                        .limit(1)
+                        .collect())
+                .containsExactly(Pair.of(99L, 3));
+    }
+
+    @Test
+    void aSampleThatHasRunCanBeRepartitioned() {
+        Dataset<Long> sample = session.range(0, 100).repartition(2).sample(false, 0.5, 1);
+        List<Long> rows = sample.collect();
+        assertThat(sample.withPartitions(9).collect()).containsExactlyInAnyOrderElementsOf(rows);
     }
 
     @Test
