@@ -25,8 +25,8 @@ public final class PlainNumbers {
 
     private static final long[] WHOLE_TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
 
-    /** The largest integer that is still exact with eight more digits. */
-    private static final long MAX_ABOVE = MAX_EXACT / 100_000_000;
+    /** The largest integer that is still exact with any eight more digits. */
+    private static final long MAX_ABOVE = MAX_EXACT / 100_000_000 - 1;
 
     /** A smaller number has room for another digit. */
     private static final long FULL = 100_000_000_000_000_000L;

@@ -101,6 +101,14 @@ class PlainNumbersTest {
     }
 
     @Test
+    void sixteenDigitsAroundTheLargestExactIntegerAreRoundedOnce() {
+        for (int fraction = 10_000_001; fraction < 100_000_000; fraction += 99_991) {
+            check("90071991." + fraction);
+            check("90071992." + fraction);
+        }
+    }
+
+    @Test
     void zeroKeepsItsSign() {
         assertThat(Double.doubleToRawLongBits(decimal("-0.0", true))).isEqualTo(Double.doubleToRawLongBits(-0.0));
     }
