@@ -45,9 +45,9 @@ interface Evaluator {
     /** Returns the state that the evaluators of other segments need of this one, or null if they need none. */
     static @Nullable Object summarize(WindowCall call, WindowPartition segment) throws Exception {
         if (call instanceof WindowCall.Aggregation aggregation) {
-            return aggregation.stateKind().isRemovable()
-                    ? null
-                    : new FrameAggregate(segment, aggregation, 0).summarize();
+            return aggregation.summarizes(segment.count())
+                    ? new FrameAggregate(segment, aggregation, 0).summarize()
+                    : null;
         } else if (call instanceof WindowCall.SessionStart session) {
             return new Runs(segment, 0, session.gap()).summarize(segment);
         }

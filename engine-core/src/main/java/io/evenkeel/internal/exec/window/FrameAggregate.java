@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.record.Pair;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +26,7 @@ final class FrameAggregate {
      * divided: its first BLOCK_ROWS rows each get the state of the rows from there to rowsEnd, and the others form smaller
      * blocks. A frame of n rows so takes BLOCK_ROWS + n / BLOCK_ROWS states, and a running frame takes one.
      *
-     * A whole segment of a split key is never read: its state is in its summary.
+     * A whole segment of a split key is not read if its summary has its state.
      */
 
     private static final int BLOCK_ROWS = 1024;
@@ -72,9 +73,9 @@ final class FrameAggregate {
         return result == null ? null : ValueCopier.copy(result);
     }
 
-    /** Returns the state of all rows of a segment. */
+    /** Returns the state of all rows of a segment in a pair, because a state may be null. */
     Object summarize() throws Exception {
-        return add(NONE, entering, 0, partition.count());
+        return Pair.of(true, add(NONE, entering, 0, partition.count()));
     }
 
     private void moveTo(long from, long to) throws Exception {
@@ -101,13 +102,17 @@ final class FrameAggregate {
     }
 
     /** Adds the rows in {@code [from, to)} to a state, which may be modified. */
+    @SuppressWarnings("NullAway") // states may be null
     private Object add(Object state, RowCursor rows, long from, long to) throws Exception {
         Object sum = state;
         long position = from;
         while (position < to) {
             Segment segment = partition.segmentAt(position);
-            if (segment != null && segment.start() == position && segment.end() <= to) {
-                sum = merge(sum, stateOf(segment));
+            if (segment != null
+                    && segment.start() == position
+                    && segment.end() <= to
+                    && segment.states().get(callNumber) instanceof Pair<?, ?> summary) {
+                sum = merge(sum, summary.value());
                 position = segment.end();
             } else {
                 for (long last = segment == null ? to : Math.min(to, segment.end()); position < last; position++) {
@@ -117,11 +122,6 @@ final class FrameAggregate {
             }
         }
         return sum;
-    }
-
-    @SuppressWarnings("NullAway") // states may be null
-    private Object stateOf(Segment segment) {
-        return segment.states().get(callNumber);
     }
 
     @SuppressWarnings("NullAway") // rows may be null

@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -156,6 +157,23 @@ public sealed interface WindowCall extends Serializable {
 
         boolean isOfWholePartition() {
             return start instanceof FrameBound.Unbounded && end instanceof FrameBound.Unbounded;
+        }
+
+        /**
+         * Returns whether other tasks get the state of a segment with this many rows, and need not read them. That state must
+         * not be much larger than that of a frame, so a bounded frame must be able to contain the segment or have a small state.
+         */
+        boolean summarizes(long rows) {
+            if (stateKind.isRemovable()) {
+                return false;
+            } else if (start instanceof FrameBound.Position first && end instanceof FrameBound.Position last) {
+                return rows - 1 <= (double) last.offset() - first.offset();
+            }
+            Combiner<?, ?> function = combiner;
+            return start instanceof FrameBound.Unbounded
+                    || end instanceof FrameBound.Unbounded
+                    || function instanceof MomentsCombiner
+                    || isExactlyCommutative();
         }
 
         /** Returns whether a task needs the value of every row before or after its own. */

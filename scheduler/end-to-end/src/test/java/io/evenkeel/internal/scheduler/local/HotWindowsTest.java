@@ -3,8 +3,10 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.Frame;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.function.SerializableFunction;
@@ -128,6 +130,26 @@ final class HotWindowsTest {
                 assertThat(WindowOracle.byId(rows.collect())).isEqualTo(before);
             }
         }
+    }
+
+    @Test
+    void noStateIsBuiltOfManyMoreRowsThanAFrameHas() {
+        Aggregator<Long, Integer> upToTen = Aggregator.of(
+                row -> 1, (count, row) -> atMostTen(count + 1), (one, other) -> atMostTen(one + other), count -> count);
+        for (Frame frame : List.of(Frame.rowsBetween(-2, 0), Frame.rangeBetween(-2, 0))) {
+            Dataset<Integer> counts = session.range(0, ROWS)
+                    .window(Ordering.<Long>ascending(row -> row))
+                    .select(WindowFunctions.over(upToTen, frame), (row, count) -> count);
+            assertThat(collect(counts, "ranges").stream()
+                            .mapToInt(count -> count)
+                            .sum())
+                    .isEqualTo(3 * ROWS - 3);
+        }
+    }
+
+    private static int atMostTen(int count) {
+        assertThat(count).isLessThanOrEqualTo(10);
+        return count;
     }
 
     @Test
