@@ -3,9 +3,11 @@ package io.evenkeel.parquet;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableToLongFunction;
 import io.evenkeel.stats.LongAccumulator;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much a Parquet scan reads for operators and actions that take one row at a time. */
+/** How much a Parquet scan reads for operators and actions that take one row at a time, and in one batch. */
 class ScanPruningTest {
     private static final int ROWS = 70_000;
     private static final long SUM = ROWS / 10 * 45L;
@@ -118,6 +120,39 @@ class ScanPruningTest {
             assertThat(sample.collect()).hasSizeBetween(ROWS / 3, 2 * ROWS / 3);
         });
         assertThat(read.bytes()).isGreaterThan(8L * ROWS);
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // only its length is compared
+    record Large(int id, String text, byte[] bytes) {}
+
+    /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
+    @Test
+    void aBatchOfLargeValuesHasFewRows() {
+        String path = directory.resolve("large").toString();
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            Dataset<Large> rows = session.range(0, 1_500)
+                    .coalesce(1)
+                    .map(n -> new Large(n.intValue(), "x".repeat(20_000) + n % 1_000, new byte[20_000]));
+            ParquetFiles.write(rows, path).saveRecords(Large.class);
+        }
+        assertThat(vectorizedRows(path, row -> row.text().charAt(0) == 'x' ? 1 : 0))
+                .isZero();
+        assertThat(vectorizedRows(path, row -> row.bytes().length / 20_000)).isZero();
+        assertThat(vectorizedRows(path, row -> row.id() < 0 ? 0 : 1)).isPositive();
+    }
+
+    private static long vectorizedRows(String path, SerializableToLongFunction<Large> one) {
+        AtomicLong vectorized = new AtomicLong();
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskRowsCounted task) {
+                    vectorized.addAndGet(task.vectorizedRows());
+                }
+            });
+            Dataset<Large> rows = ParquetFiles.read(session, path).records(Large.class);
+            assertThat(rows.summarize(Aggregators.sumLong(one))).contains(1_500L);
+        }
+        return vectorized.get();
     }
 
     @Test

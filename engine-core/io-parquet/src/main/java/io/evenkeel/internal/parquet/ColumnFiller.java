@@ -54,6 +54,7 @@ final class ColumnFiller {
     /** The dictionary, and the words of its entries: in an array if they are copied, and otherwise once converted. */
     private Slices dictionary = new Slices(0);
 
+    private int longestEntry;
     private long[] copiedEntries = {};
     private final NumberedValues convertedEntries = new NumberedValues(this::convertEntry);
 
@@ -89,6 +90,12 @@ final class ColumnFiller {
     void begin(ColumnChunkMetaData chunk) {
         pages.begin(chunk);
         position = 0;
+        longestEntry = 0;
+    }
+
+    /** Returns the length of the longest byte array in the dictionary of the current chunk; 0 until a page has used it. */
+    int longestEntry() {
+        return longestEntry;
     }
 
     /** Reads rows of the current chunk, which must come after those that were read. A failure is recorded in their span. */
@@ -244,6 +251,8 @@ final class ColumnFiller {
         dictionary = changed;
         int count = changed.starts().length;
         convertedEntries.clear();
+        longestEntry =
+                unboxed == byte[].class ? Arrays.stream(changed.lengths()).max().orElse(0) : 0;
         if (isCopied) {
             copiedEntries = new long[count];
             NumberArrays.copy(ByteBuffer.wrap(changed.bytes()), physical, unboxed, copiedEntries, 0, count);

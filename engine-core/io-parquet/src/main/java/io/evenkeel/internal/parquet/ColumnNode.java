@@ -171,6 +171,21 @@ final class ColumnNode {
         }
     }
 
+    /**
+     * Returns the most bytes that one value copies from the dictionaries of byte arrays, which rows must not share. Before
+     * its dictionary is read, the size of a chunk is the bound.
+     */
+    long copiedBytes() {
+        long bytes = elements == null ? 0 : elements.copiedBytes();
+        for (ColumnNode child : children) {
+            bytes += child.copiedBytes();
+        }
+        if (reading instanceof ScalarReading && type.javaClass() == byte[].class) {
+            return isOpen && filler != null ? filler.longestEntry() : Math.max(0, chunk().getTotalUncompressedSize());
+        }
+        return bytes;
+    }
+
     ColumnReading reading() {
         return reading;
     }

@@ -11,6 +11,7 @@ import io.evenkeel.internal.vector.Batch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Serializable;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,11 @@ final class GroupColumns implements Closeable {
     private final Map<Integer, ColumnNode> columns = new LinkedHashMap<>();
 
     private final AssembledColumns assembled;
+
+    /** The top-level column of each component, or "", and its average size per row in the current row group. */
+    private final List<String> storedNames;
+
+    private final long[] storedRowBytes;
 
     /** The predicate of the reader itself, and the ranges of the current row group that may satisfy it. */
     private final @Nullable ConditionColumns condition;
@@ -106,6 +112,12 @@ final class GroupColumns implements Closeable {
                 columns.put(i, new ColumnNode(reading.parts().get(i), properties.get(i)));
             }
         }
+        this.storedNames = reading.parts().stream()
+                .map(column -> column instanceof FixedReading
+                        ? ""
+                        : column.projection().getName())
+                .toList();
+        this.storedRowBytes = new long[properties.size()];
         this.assembled = new AssembledColumns(
                 part,
                 reading,
@@ -149,7 +161,8 @@ final class GroupColumns implements Closeable {
             skipDeleted();
             long available = condition == null || next == rows ? rows - next : skipUnless(matching);
             available = filter == null || available == 0 ? available : Math.min(available, skipRejected(filter));
-            int count = (int) Math.min(Math.min(available, beforeDeleted()), into.room());
+            int room = Math.min(into.room(), Batch.rowsAtATime(rowBytes()));
+            int count = (int) Math.min(Math.min(available, beforeDeleted()), room);
             if (count > 0 && condition != null) {
                 readMatching(condition, count);
             } else if (count > 0 && filter != null && filter.selectsNext() && hasLazyColumns(filter)) {
@@ -160,6 +173,7 @@ final class GroupColumns implements Closeable {
                 assembled.read(into, group, span);
                 added(span);
             }
+            into.addBytes((into.size() - earlier) * rowBytes());
             next += count;
             rowsRead += count;
             rowsSkipped += next - first - (into.size() - earlier);
@@ -185,11 +199,26 @@ final class GroupColumns implements Closeable {
             block.getColumns()
                     .forEach(chunk -> chunks.put(List.of(chunk.getPath().toArray()), chunk));
             columns.values().forEach(column -> column.begin(chunks, footer));
+            Map<String, Long> stored = new HashMap<>();
+            chunks.forEach((path, chunk) -> stored.merge(path.get(0), chunk.getTotalUncompressedSize(), Long::sum));
+            Arrays.setAll(
+                    storedRowBytes,
+                    i -> Math.max(0, stored.getOrDefault(storedNames.get(i), 0L)) / Math.max(1, block.getRowCount()));
             if (condition != null) {
                 condition.begin(chunks, footer);
                 matching = condition.admitted(group, statistics);
             }
         }
+    }
+
+    /** Returns the estimated size of the wanted columns of a row in the current row group; at least 1. */
+    private long rowBytes() {
+        long bytes = 1;
+        for (int i = 0; i < storedRowBytes.length; i++) {
+            ColumnNode column = columns.get(i);
+            bytes += into.isWanted(i) ? storedRowBytes[i] + (column == null ? 0 : column.copiedBytes()) : 0;
+        }
+        return bytes;
     }
 
     private long rowsBefore(int rowGroup) {

@@ -47,7 +47,7 @@ public final class ScanBatch {
     private @Nullable ColumnSink unexamined;
 
     private @Nullable ScanFilter filter;
-    private LongPredicate account = bytes -> true;
+    private LongPredicate account = held -> true;
 
     /** The batch that the filter decodes its columns into, whose dictionaries count towards this one's. */
     private @Nullable ScanBatch sibling;
@@ -64,6 +64,7 @@ public final class ScanBatch {
     private long dictionaryBytes;
     private int capacity = FIRST_ROWS;
     private int size;
+    private long bytes;
 
     private ScanBatch(ScanLayout layout) {
         this.layout = layout;
@@ -128,14 +129,14 @@ public final class ScanBatch {
     ScanBatch sibling() {
         sibling = new ScanBatch(layout);
         sibling.readOnly(wantedColumns);
-        sibling.account = bytes -> reserve();
+        sibling.account = held -> reserve();
         return sibling;
     }
 
     /** Returns an empty batch of other rows that shares the memory account. It replaces the last such batch. */
     public ScanBatch companion(RowClass rows) {
         companion = of(rows).orElseThrow();
-        companion.account = bytes -> reserve();
+        companion.account = held -> reserve();
         return companion;
     }
 
@@ -173,6 +174,14 @@ public final class ScanBatch {
     /** Makes the batch full. */
     public void end() {
         capacity = size;
+    }
+
+    /** Counts the estimated bytes of rows that were added, and ends the batch if its rows are large. */
+    public void addBytes(long added) {
+        bytes += added;
+        if (bytes >= Batch.MAX_BYTES) {
+            end();
+        }
     }
 
     int components() {
@@ -235,6 +244,7 @@ public final class ScanBatch {
             selection.clear();
         }
         size = 0;
+        bytes = 0;
         capacity = Batch.MAX_ROWS;
     }
 
@@ -251,9 +261,9 @@ public final class ScanBatch {
 
     /** Returns whether the dictionaries may keep their size. */
     private boolean reserve() {
-        long bytes = dictionaryBytes
+        long held = dictionaryBytes
                 + (sibling == null ? 0 : sibling.dictionaryBytes)
                 + (companion == null ? 0 : companion.dictionaryBytes);
-        return bytes <= MAX_DICTIONARY_BYTES && account.test(bytes - bytes % ACCOUNTING_STEP);
+        return held <= MAX_DICTIONARY_BYTES && account.test(held - held % ACCOUNTING_STEP);
     }
 }
