@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
+import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
@@ -19,6 +20,7 @@ import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
@@ -144,7 +146,7 @@ final class RequiredColumns {
                 }
             } else {
                 PartsRead ofInputs = node instanceof PipeNode pipe
-                        ? pipe.operator().partsRead(ofNode)
+                        ? readByOperator(pipe.operator(), ofNode)
                         : node instanceof ExchangeNode exchange
                                 ? readByExchange(exchange, ofNode)
                                 : node instanceof UnionNode ? ofNode : PartsRead.ALL;
@@ -165,6 +167,16 @@ final class RequiredColumns {
 
     private void add(PlanNode node, PartsRead more) {
         read.merge(node, more, PartsRead::and);
+    }
+
+    private static PartsRead readByOperator(Operator<?, ?> operator, PartsRead ofRows) {
+        // The analysis cannot see through the iterator that pairs the key with each value.
+        return operator instanceof FlatMapOperator<?, ?> map
+                        && map.function() instanceof Projections.ToPairs<?, ?, ?> pairs
+                ? FunctionReads.of(pairs.key())
+                        .read(ofRows.key())
+                        .and(FunctionReads.of(pairs.values()).read(PartsRead.ofEach(ofRows.value())))
+                : operator.partsRead(ofRows);
     }
 
     /** Returns whether an operator passes on rows without reading them. */

@@ -125,6 +125,11 @@ class PruneColumnsTest {
                 group.sort(Comparator.comparing(Row::id));
                 return group.get(0).number();
             });
+            assertThat(rows.groupByKey()
+                            .flatMapValues(group -> group)
+                            .map(row -> row.value().number())
+                            .explain())
+                    .contains("reads id, number\n");
             assertThat(ofLists.reduce(Math::max)).contains(ROWS - 1L);
             assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
         }
