@@ -2,6 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Reused for each range of rows. Confined to the task's thread.
  */
 public final class RowValues {
+
+    private static final int FEWEST_ROWS = 16;
 
     /** The kind of a key that is stored as an object. */
     static final byte OBJECT = 0;
@@ -40,6 +43,12 @@ public final class RowValues {
 
     private final RowWork.Input[] inputs;
     private final int mostRows;
+    private final ObjectSizes sizes = new ObjectSizes();
+
+    /** The estimated size of a row's objects; 0 before the first row. */
+    private long rowBytes;
+
+    private long numberedKeyBytes;
     private int combined;
     private long[] scratch = {};
     public int size;
@@ -76,6 +85,27 @@ public final class RowValues {
     long[] scratch() {
         scratch = scratch.length < mostRows ? new long[mostRows] : scratch;
         return scratch;
+    }
+
+    /** Returns how many rows the next range may have. A function can return far more than it reads, so the first is short. */
+    public int rowsAtATime() {
+        return rowBytes == 0 ? FEWEST_ROWS : Math.min(mostRows, Math.max(FEWEST_ROWS, Batch.rowsAtATime(rowBytes)));
+    }
+
+    /** Estimates the size of the objects that were computed for a row, from the last row. */
+    public void measure() {
+        if (size > 0) {
+            rowBytes = 1 + sizes.of(keyObjects[size - 1]) + numberedKeyBytes;
+            for (@Nullable Object[] values : others) {
+                rowBytes += values == null ? 0 : sizes.of(values[size - 1]);
+            }
+        }
+    }
+
+    /** Adds a key that {@link #key} has computed for a new number to that estimate. */
+    public void measureKey(@Nullable Object key) {
+        numberedKeyBytes = sizes.of(key);
+        rowBytes = Math.max(rowBytes, numberedKeyBytes);
     }
 
     /** Removes all rows. */

@@ -152,8 +152,9 @@ class AggregationInput implements ColumnSink {
             return rows.push(this);
         }
         flush();
-        for (int start = 0; start < rows.size(); start += BATCH_ROWS) {
-            Batch rowKeys = columnKeys.evaluate(rows, start, Math.min(BATCH_ROWS, rows.size() - start), values);
+        for (int start = 0, count; start < rows.size(); start += count) {
+            count = Math.min(values.rowsAtATime(), rows.size() - start);
+            Batch rowKeys = columnKeys.evaluate(rows, start, count, values);
             if (rowKeys == null) {
                 continue;
             }

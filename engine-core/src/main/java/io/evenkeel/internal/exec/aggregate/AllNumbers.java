@@ -80,7 +80,8 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
             before = Math.max(before, ordered[i]);
         }
         double lower = Double.longBitsToDouble(sortable(before));
-        return lower + (upper - lower) / 2;
+        double gap = upper - lower;
+        return Double.isFinite(gap) ? lower + gap / 2 : lower / 2 + upper / 2;
     }
 
     /** Converts the bits of a double to a long of the same order, and back. */

@@ -53,6 +53,10 @@ public final class CoMoments {
 
     /** Returns Pearson's correlation, or NaN if one variable is constant. */
     public static double correlation(double[] moments) {
-        return moments[PRODUCTS] / Math.sqrt(moments[X_SQUARES] * moments[Y_SQUARES]);
+        double product = moments[X_SQUARES] * moments[Y_SQUARES];
+        boolean isInRange = product >= Double.MIN_NORMAL && product <= Double.MAX_VALUE;
+        double deviations =
+                isInRange ? Math.sqrt(product) : Math.sqrt(moments[X_SQUARES]) * Math.sqrt(moments[Y_SQUARES]);
+        return Math.max(-1, Math.min(1, moments[PRODUCTS] / deviations));
     }
 }

@@ -159,7 +159,11 @@ final class ColumnKeys {
         for (; memo.ids.size() > known && position < count; position++) {
             if (ids[position] < 0) {
                 ids[position] = ~ids[position];
-                memoize(memo, values.key(position));
+                Object key = values.key(position);
+                memoize(memo, key);
+                if (ids[position] == known) {
+                    values.measureKey(key);
+                }
             }
         }
         Batch keys = gathered();

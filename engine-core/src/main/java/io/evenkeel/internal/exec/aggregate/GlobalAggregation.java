@@ -69,8 +69,9 @@ public final class GlobalAggregation implements ColumnSink {
             return rows.push(this);
         }
         columns = batch;
-        for (int start = 0; start < rows.size(); start += BATCH_ROWS) {
-            batch.work().run(rows, start, Math.min(BATCH_ROWS, rows.size() - start), batch.values());
+        for (int start = 0, count; start < rows.size(); start += count) {
+            count = Math.min(batch.values().rowsAtATime(), rows.size() - start);
+            batch.work().run(rows, start, count, batch.values());
             if (batch.values().size() > 0) {
                 add(batch.values(), batch.groups());
             }

@@ -74,8 +74,16 @@ public enum Moments {
     /** Adds a number, also to an initial state of -0.0, and returns its deviation from the previous mean. */
     static double addToMean(double[] moments, int at, double number) {
         double back = moments[at + MEAN_AT] - number;
-        moments[at + MEAN_AT] -= back / ++moments[at + COUNT_AT];
+        double count = ++moments[at + COUNT_AT];
+        moments[at + MEAN_AT] = Double.isFinite(back)
+                ? moments[at + MEAN_AT] - back / count
+                : weighted(moments[at + MEAN_AT], number, 1 / count);
         return -back;
+    }
+
+    /** Returns the weighted mean of two numbers whose difference is infinite or undefined. */
+    private static double weighted(double one, double other, double shareOfOther) {
+        return one * (1 - shareOfOther) + other * shareOfOther;
     }
 
     static void addToAll(double[] moments, int at, double number) {
@@ -102,7 +110,10 @@ public enum Moments {
         double present = moments[at + COUNT_AT];
         double count = present + more[COUNT_AT];
         double delta = more[MEAN_AT] - moments[at + MEAN_AT];
-        moments[at + MEAN_AT] += delta * more[COUNT_AT] / count;
+        double step = delta * more[COUNT_AT] / count;
+        moments[at + MEAN_AT] = Double.isFinite(step)
+                ? moments[at + MEAN_AT] + step
+                : weighted(moments[at + MEAN_AT], more[MEAN_AT], more[COUNT_AT] / count);
         moments[at + COUNT_AT] = count;
         if (this == ALL) {
             moments[at + SQUARES_AT] += more[SQUARES_AT] + delta * delta * present * more[COUNT_AT] / count;

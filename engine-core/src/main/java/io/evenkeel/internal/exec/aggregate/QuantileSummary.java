@@ -36,7 +36,7 @@ public final class QuantileSummary {
     public static double[][] empty() {
         double[][] summary = new double[1 + LEVELS][0];
         summary[0] = new double[HEAD + FIRST_CAPACITY];
-        summary[0][MIN] = Double.POSITIVE_INFINITY;
+        summary[0][MIN] = Double.NaN;
         summary[0][MAX] = Double.NEGATIVE_INFINITY;
         return summary;
     }
@@ -50,7 +50,7 @@ public final class QuantileSummary {
         }
         head[HEAD + filled] = number;
         head[FILLED] = filled + 1;
-        head[MIN] = Math.min(head[MIN], number);
+        head[MIN] = smaller(head[MIN], number);
         head[MAX] = Math.max(head[MAX], number);
         if (filled + 1 == SIZE) {
             double[] full = Arrays.copyOfRange(head, HEAD, HEAD + SIZE);
@@ -59,6 +59,11 @@ public final class QuantileSummary {
             carry(summary, full, 0);
         }
         return summary;
+    }
+
+    /** NaN is the largest number, as in the sorted buffers. */
+    private static double smaller(double one, double other) {
+        return Double.compare(one, other) <= 0 ? one : other;
     }
 
     private static void carry(double[][] summary, double[] full, int level) {
@@ -94,7 +99,7 @@ public final class QuantileSummary {
         for (int i = 0; i < (int) more[0][FILLED]; i++) {
             add(summary, more[0][HEAD + i]);
         }
-        summary[0][MIN] = Math.min(summary[0][MIN], more[0][MIN]);
+        summary[0][MIN] = smaller(summary[0][MIN], more[0][MIN]);
         summary[0][MAX] = Math.max(summary[0][MAX], more[0][MAX]);
         return summary;
     }
@@ -129,6 +134,9 @@ public final class QuantileSummary {
             return summary[0][MAX];
         }
         long rank = Math.max(1, (long) Math.ceil(share * total));
+        if ((double) (rank - 1) / total >= share) {
+            rank--; // the product was rounded up, as 0.07 * 100 is
+        }
         long below = 0;
         for (Weighted number : numbers) {
             below += number.weight();

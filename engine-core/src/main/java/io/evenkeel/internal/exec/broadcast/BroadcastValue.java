@@ -47,7 +47,7 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
         LZ4Compressor compressor = Lz4.compressor();
         int pieceBytes = Math.toIntExact(settings.blockSize().bytes());
         List<BroadcastChunk> pieces = new ArrayList<>();
-        for (int offset = 0; offset < bytes.length; offset += pieceBytes) {
+        for (int offset = 0; offset < bytes.length; offset += Math.min(pieceBytes, bytes.length - offset)) {
             int length = Math.min(pieceBytes, bytes.length - offset);
             byte[] stored = Arrays.copyOfRange(bytes, offset, offset + length);
             if (settings.compress()) {

@@ -100,6 +100,7 @@ public final class ColumnWork {
         for (WorkPlan.Further further : plan.further()) {
             further.loops().run(columns, into, further.input(), further.kind());
         }
+        into.measure();
         KeyNumbers present = numbers;
         if (present != null) {
             present.number(columns, into.positions, into.size, into.keyNumbers);
