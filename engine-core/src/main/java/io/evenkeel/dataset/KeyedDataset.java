@@ -156,7 +156,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /** Returns the result of applying a function to each value. Preserves keys, partitions and order. */
     public <W> KeyedDataset<K, W> mapValues(SerializableFunction<? super V, ? extends W> function) {
-        return mapped(checked("mapValues", function), function);
+        return mapped(checked("mapValues", function), this.<V, W>distinguished(base, function));
     }
 
     <W> KeyedDataset<K, W> mapped(CallSite site, SerializableFunction<? super V, ? extends W> function) {
@@ -167,7 +167,8 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
     /** Replaces each value with zero or more values under the same key. Preserves partitions and order. */
     public <W> KeyedDataset<K, W> flatMapValues(SerializableFunction<? super V, ? extends Iterable<W>> function) {
         CallSite site = checked("flatMapValues", function);
-        SerializableFunction<Object, Iterable<W>> values = Projections.inTurn(value, Projections.untyped(function));
+        SerializableFunction<Object, Iterable<W>> values =
+                Projections.inTurn(value, this.<V, Iterable<W>>distinguished(base, function));
         return ofPairs(
                 session,
                 new PipeNode(

@@ -105,6 +105,14 @@ public final class Projections {
         }
     }
 
+    /** Calls a function, but is another object, for code that recognises functions by their identity. */
+    public record Repeated<A, B>(SerializableFunction<A, B> function) implements SerializableFunction<A, B> {
+        @Override
+        public B apply(A row) throws Exception {
+            return function.apply(row);
+        }
+    }
+
     /** Any number of functions. */
     private record InTurn<A, C>(List<SerializableFunction<Object, Object>> functions)
             implements SerializableFunction<A, C> {
@@ -200,6 +208,8 @@ public final class Projections {
             parts = List.of(pair.key(), pair.value());
         } else if (function instanceof ToPairs<?, ?, ?> pairs) {
             parts = List.of(pairs.key(), pairs.values());
+        } else if (function instanceof Repeated<?, ?> repeated) {
+            parts = List.of(repeated.function());
         } else if (function instanceof Fold<?> fold) {
             parts = List.of(fold.function());
         } else {

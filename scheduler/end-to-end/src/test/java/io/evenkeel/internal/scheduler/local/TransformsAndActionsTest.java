@@ -245,6 +245,26 @@ class TransformsAndActionsTest {
                 .containsExactly(Pair.of(99L, 3));
     }
 
+    private static KeyedDataset<Long, UUID> withRandomValues(Dataset<Long> keys) {
+        return keys.keyBy(n -> n).mapValues(n -> UUID.randomUUID());
+    }
+
+    @Test
+    void pairsOfTheSameImpureLambdaDoNotShareACache() {
+        Dataset<Long> keys = session.range(0, 10);
+        KeyedDataset<Long, UUID> first = withRandomValues(keys);
+        KeyedDataset<Long, UUID> second = withRandomValues(keys);
+        Map<Long, UUID> ofFirst = first.cache().collectAsMap();
+        Map<Long, UUID> ofSecond = second.cache().collectAsMap();
+
+        assertThat(ofFirst.values()).doesNotContainAnyElementsOf(ofSecond.values());
+        assertThat(first.reduceByKey((a, b) -> a).collectAsMap()).isEqualTo(ofFirst);
+        assertThat(second.reduceByKey((a, b) -> a).collectAsMap()).isEqualTo(ofSecond);
+        assertThat(withRandomValues(keys).values().collect())
+                .doesNotContainAnyElementsOf(ofFirst.values())
+                .doesNotContainAnyElementsOf(ofSecond.values());
+    }
+
     @Test
     void aSampleThatHasRunCanBeRepartitioned() {
         Dataset<Long> sample = session.range(0, 100).repartition(2).sample(false, 0.5, 1);
