@@ -12,6 +12,8 @@ import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.dataset.SkewStrategies;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.JoinType;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Dispatches the steps of a {@link Skew} to the strategies. Stateless. */
@@ -22,7 +24,7 @@ public final class Strategies implements SkewStrategies {
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> left, KeyedDataset<K, W> right, Skew skew) {
         skew.steps().forEach(step -> checkJoin(rewriting.callSite(), type, step));
         JoinRewrite<K, V, W> join = new JoinRewrite<>(rewriting, type, left, right);
-        skew.steps().forEach(join::take);
+        inOrder(skew).forEach(join::take);
         return join.result();
     }
 
@@ -39,6 +41,15 @@ public final class Strategies implements SkewStrategies {
     public <K, V> Optional<KeyedDataset<K, V>> withKeys(
             SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
         return KeyFiltering.filter(rewriting, rows, bytes, hashes);
+    }
+
+    /** Returns the steps that always apply, and then the alternatives, of which the first possible one ends the chain. */
+    private static List<SkewStep> inOrder(Skew skew) {
+        return skew.steps().stream()
+                .sorted(Comparator.comparing(step -> !(step instanceof SkewStep.DropKeys
+                        || step instanceof SkewStep.DropHottest
+                        || step instanceof SkewStep.Partitions)))
+                .toList();
     }
 
     /** Rejects steps that would change the result, before anything runs. */
@@ -62,7 +73,7 @@ public final class Strategies implements SkewStrategies {
     public <K, V, C> KeyedDataset<K, C> combine(SkewRewriting rewriting, KeyedDataset<K, V> rows, Skew skew) {
         skew.steps().forEach(step -> checkAggregation(rewriting.callSite(), step));
         ReduceRewrite<K, V, C> reduce = new ReduceRewrite<>(rewriting, rows);
-        skew.steps().forEach(reduce::take);
+        inOrder(skew).forEach(reduce::take);
         return reduce.result();
     }
 
@@ -70,7 +81,7 @@ public final class Strategies implements SkewStrategies {
     public <K, V> KeyedDataset<K, Iterable<V>> group(SkewRewriting rewriting, KeyedDataset<K, V> rows, Skew skew) {
         skew.steps().forEach(step -> checkGrouping(rewriting.callSite(), step));
         ReduceRewrite<K, V, Object> group = new ReduceRewrite<>(rewriting, rows);
-        skew.steps().forEach(group::take);
+        inOrder(skew).forEach(group::take);
         return group.grouped();
     }
 

@@ -207,6 +207,20 @@ final class StrategiesTest {
     }
 
     @Test
+    void droppedKeysAndThePartitionCountApplyAlsoAfterAStrategy() {
+        var rows = cluster.session().range(0, 100).keyBy(n -> n % 10);
+        Skew drop = Skew.dropKeys(List.of(0L));
+        assertThat(rows.withSkew(Skew.broadcast().then(drop))
+                        .join(cluster.session().range(0, 10).keyBy(n -> n))
+                        .count())
+                .isEqualTo(90);
+        var sums = rows.withSkew(Skew.twoStage().then(drop).then(Skew.partitions(7)))
+                .reduceByKey(Long::sum);
+        assertThat(sums.count()).isEqualTo(9);
+        assertThat(sums.numPartitions()).isEqualTo(7);
+    }
+
+    @Test
     void groupsAreRefusedWhatNeedsValuesThatCombine() {
         var rows = cluster.session().range(0, 100).keyBy(n -> n % 10);
         for (Skew skew : List.of(Skew.twoStage(), Skew.auto())) {
