@@ -10,9 +10,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -21,7 +26,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * The strategy by which {@link ValueCopier} copies the objects of one class. Immutable.
  *
- * @param fields the instance fields, for {@link Kind#FIELDS}
+ * @param fields the instance fields, for {@link Kind#FIELDS} and for application classes that are immutable
  * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}, if it may return
  *     another object
  */
@@ -46,6 +51,16 @@ record CopyStrategy(
     }
 
     static final Class<?> ARRAY_VIEW = Arrays.asList().getClass();
+
+    static final Class<?> IMMUTABLE_ENTRY = Map.entry(0, 0).getClass();
+
+    /** JDK classes that are not serializable, but are common as rows and aggregation states. */
+    private static final Set<Class<?>> COPIED_BY_METHODS = Set.of(
+            Optional.class,
+            IMMUTABLE_ENTRY,
+            IntSummaryStatistics.class,
+            LongSummaryStatistics.class,
+            DoubleSummaryStatistics.class);
 
     private static final ClassValue<CopyStrategy> STRATEGIES = new ClassValue<>() {
         @Override
@@ -88,11 +103,11 @@ record CopyStrategy(
         }
         List<Field> fields = instanceFields(type);
         if (!fields.stream().allMatch(CopyStrategy::isAccessible)) {
-            boolean isCopyable = type == Optional.class || Serializable.class.isAssignableFrom(type);
+            boolean isCopyable = COPIED_BY_METHODS.contains(type) || Serializable.class.isAssignableFrom(type);
             return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.UNCOPYABLE);
         }
         if (fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers()) && isImmutable(field.getType()))) {
-            return new CopyStrategy(Kind.SHARED);
+            return new CopyStrategy(Kind.SHARED, fields, null, null);
         }
         return type.isRecord()
                 ? new CopyStrategy(Kind.RECORD)

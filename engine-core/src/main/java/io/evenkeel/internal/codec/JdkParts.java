@@ -161,10 +161,20 @@ final class JdkParts {
         if (type == DoubleSummaryStatistics.class) {
             return new PartsSerializer<DoubleSummaryStatistics>(
                     all -> new Object[] {all.getCount(), all.getMin(), all.getMax(), all.getSum()},
-                    parts -> new DoubleSummaryStatistics(
-                            (Long) parts[0], (Double) parts[1], (Double) parts[2], (Double) parts[3]));
+                    parts ->
+                            doubleStatistics((Long) parts[0], (Double) parts[1], (Double) parts[2], (Double) parts[3]));
         }
         return null;
+    }
+
+    /** The constructor rejects the sum of both infinities, which is NaN although no number was. */
+    private static DoubleSummaryStatistics doubleStatistics(long count, double min, double max, double sum) {
+        if (!Double.isNaN(sum) || Double.isNaN(min)) {
+            return new DoubleSummaryStatistics(count, min, max, sum);
+        }
+        DoubleSummaryStatistics all = new DoubleSummaryStatistics(count - 1, min, max, Double.POSITIVE_INFINITY);
+        all.combine(new DoubleSummaryStatistics(1, min, max, Double.NEGATIVE_INFINITY));
+        return all;
     }
 
     private static Object[] splitBuffer(ByteBuffer buffer) {

@@ -16,12 +16,12 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Copies an object by Java serialization within one JVM. Parts that are not serializable are copied by the caller. Stateless. */
+/** Copies an object by Java serialization within one JVM. Parts that would not survive it are copied by the caller. Stateless. */
 final class SerializedCopy {
 
     private SerializedCopy() {}
 
-    /** Replaces a non-serializable part in the stream. */
+    /** Replaces such a part in the stream. */
     private record Placeholder(int index) implements Serializable {}
 
     /** Returns the copy, or the value itself if its class rejects serialization. */
@@ -35,6 +35,12 @@ final class SerializedCopy {
         } catch (IOException | ClassNotFoundException e) {
             throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
         }
+    }
+
+    /** Serialization drops the fields that an application class inherits from one that is not serializable. */
+    private static boolean losesFields(Class<?> type) {
+        return CopyStrategy.of(type).fields().stream()
+                .anyMatch(field -> !Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
     private static byte[] write(Object value, Map<String, Class<?>> classes, List<Object> parts) throws IOException {
@@ -51,7 +57,7 @@ final class SerializedCopy {
 
             @Override
             protected Object replaceObject(Object part) {
-                if (part instanceof Serializable) {
+                if (part instanceof Serializable && !losesFields(part.getClass())) {
                     return part;
                 }
                 parts.add(part);

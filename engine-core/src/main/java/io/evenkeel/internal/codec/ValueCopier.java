@@ -10,18 +10,23 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -224,7 +229,7 @@ public final class ValueCopier {
         } else if (type == LinkedHashSet.class) {
             return fill(value, new LinkedHashSet<>());
         } else if (type == TreeSet.class) {
-            return fill(value, new TreeSet<>(((TreeSet<Object>) value).comparator()));
+            return fill(value, new TreeSet<>(copyOrder(((TreeSet<Object>) value).comparator())));
         } else if (type == HashMap.class) {
             return fill(value, new HashMap<>());
         } else if (type == LinkedHashMap.class) {
@@ -232,19 +237,42 @@ public final class ValueCopier {
             empty.clear(); // only a clone has the original's access order
             return fill(value, empty);
         } else if (type == TreeMap.class) {
-            return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
+            return fill(value, new TreeMap<>(copyOrder(((TreeMap<Object, Object>) value).comparator())));
         } else if (type == BitSet.class) {
             return remember(value, ((BitSet) value).clone());
         } else if (value instanceof StringBuilder builder) {
             return remember(value, new StringBuilder(builder));
         } else if (value instanceof Optional<?> optional) {
             return optional.map(this::copyPart);
+        } else if (type == CopyStrategy.IMMUTABLE_ENTRY) {
+            Object[] parts = {((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()};
+            return copyInPlace(parts) ? Map.entry(parts[0], parts[1]) : value;
+        } else if (type == IntSummaryStatistics.class) {
+            return combine((IntSummaryStatistics) value, new IntSummaryStatistics(), IntSummaryStatistics::combine);
+        } else if (type == LongSummaryStatistics.class) {
+            return combine((LongSummaryStatistics) value, new LongSummaryStatistics(), LongSummaryStatistics::combine);
+        } else if (type == DoubleSummaryStatistics.class) {
+            return combine(
+                    (DoubleSummaryStatistics) value, new DoubleSummaryStatistics(), DoubleSummaryStatistics::combine);
         } else if (type == CopyStrategy.ARRAY_VIEW) {
             return Arrays.asList((Object[]) copyArray(((List<?>) value).toArray()));
         }
         return ConstantClasses.isHolder(type)
                 ? copyUnmodifiable(value)
                 : remember(value, SerializedCopy.of(value, this::copyPart));
+    }
+
+    private <T> T combine(T original, T empty, BiConsumer<T, T> combine) {
+        combine.accept(empty, original);
+        return remember(original, empty);
+    }
+
+    /** A comparator of the application may read other parts of the value, as an inner class does. */
+    @SuppressWarnings("unchecked") // a copy has the class of its original
+    private @Nullable Comparator<Object> copyOrder(@Nullable Comparator<Object> order) {
+        return order != null && CopyStrategy.of(order.getClass()).kind() == CopyStrategy.Kind.FIELDS
+                ? (Comparator<Object>) copyPart(order)
+                : order;
     }
 
     private Object fill(Object original, Collection<Object> copy) {

@@ -10,17 +10,20 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -205,5 +208,56 @@ class ValueCopierTest {
         node.content[0] = 8;
         assertThat(copy.content).containsExactly(7);
         assertThat(copy.next).isSameAs(copy);
+    }
+
+    private static final class Item extends Base implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        Item(long id) {
+            super(new long[] {id});
+        }
+    }
+
+    @Test
+    void anElementOfAnyJdkCollectionKeepsItsInheritedFields() {
+        Item item = new Item(7);
+        Item copy = ValueCopier.copy(Collections.singletonList(item)).get(0);
+        assertThat(copy.content).containsExactly(7).isNotSameAs(item.content);
+    }
+
+    private static final class Ranking {
+        final Map<String, Integer> scores = new HashMap<>();
+        final TreeSet<String> names = new TreeSet<>(new ByScore());
+
+        private final class ByScore implements Comparator<String> {
+            @Override
+            public int compare(String one, String other) {
+                return Integer.compare(scores.getOrDefault(one, 0), scores.getOrDefault(other, 0));
+            }
+        }
+
+        void add(String name, int score) {
+            scores.put(name, score);
+            names.add(name);
+        }
+    }
+
+    @Test
+    void theComparatorOfACopyReadsTheCopy() {
+        Ranking original = new Ranking();
+        original.add("a", 2);
+        Ranking copy = ValueCopier.copy(original);
+        copy.add("b", 3);
+        copy.add("c", 1);
+        assertThat(copy.names).containsExactly("c", "a", "b");
+    }
+
+    @Test
+    void summaryStatisticsAndEntriesAreCopied() {
+        LongSummaryStatistics statistics = LongStream.of(1, 5).summaryStatistics();
+        LongSummaryStatistics copy =
+                ValueCopier.copy(Map.entry("key", statistics)).getValue();
+        copy.accept(9);
+        assertThat(List.of(statistics.getSum(), copy.getSum(), copy.getMin())).containsExactly(6L, 15L, 1L);
     }
 }
