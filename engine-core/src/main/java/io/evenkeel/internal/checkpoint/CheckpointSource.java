@@ -72,7 +72,13 @@ public final class CheckpointSource implements RowSource<Object> {
                         .thenComparing(FilePiece::path))
                 .toList();
         for (FilePiece file : files) {
-            directory = file.path().parent().orElseThrow();
+            FilePath parent = file.path().parent().orElseThrow();
+            if (directory != null && !directory.equals(parent)) {
+                throw new EngineException(
+                        ErrorCode.INPUT_UNREADABLE,
+                        path + " has files in several directories; read each output on its own, and call union");
+            }
+            directory = parent;
             parts.add(CheckpointFormat.part(file, parts.size()));
         }
         if (directory == null || successMarker(directory).isEmpty()) {

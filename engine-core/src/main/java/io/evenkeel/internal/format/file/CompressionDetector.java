@@ -125,9 +125,18 @@ public final class CompressionDetector {
         }
         refuseDocument(archive, names);
         List<String> seen = names.stream()
-                .filter(name -> Arrays.stream(name.split("/", -1)).noneMatch(PathPattern::isHidden))
+                .filter(name -> Arrays.stream(name.split("/", -1))
+                        .noneMatch(part -> !part.equals(".") && PathPattern.isHidden(part)))
                 .sorted()
                 .toList();
+        for (int i = 1; i < seen.size(); i++) {
+            if (seen.get(i).equals(seen.get(i - 1))) {
+                throw new EngineException(
+                        ErrorCode.INPUT_UNREADABLE,
+                        archive.name() + " has two files named " + seen.get(i)
+                                + "; extract the one that you want first");
+            }
+        }
         if (seen.isEmpty()) {
             throw new EngineException(ErrorCode.INPUT_NOT_FOUND, "no files in the archive " + archive.name());
         }

@@ -230,7 +230,7 @@ public final class InputListing {
     }
 
     private static boolean isHiddenColumn(String name) {
-        return name.matches("_[^=]+=.*");
+        return name.startsWith("_") && name.indexOf('=') > 0;
     }
 
     /** Returns a directory's entries, after any commit that had started to replace it is complete. */

@@ -35,7 +35,7 @@ final class OutputPlace {
         }
         try {
             Path path = text.startsWith("file:/") ? Path.of(URI.create(text.replace(" ", "%20"))) : Path.of(text);
-            Path absolute = path.toAbsolutePath().normalize();
+            Path absolute = withoutDots(path.toAbsolutePath());
             return Files.isDirectory(absolute) ? absolute.toRealPath() : requireNoFile(absolute);
         } catch (InvalidPathException e) {
             throw new EngineException(
@@ -47,6 +47,18 @@ final class OutputPlace {
             throw new EngineException(
                     ErrorCode.OUTPUT_NOT_WRITABLE, text + " can't be written: " + FileFailures.reason(e), e);
         }
+    }
+
+    /** Removes {@code .} and {@code ..} as the file system does: the parent of a link is that of its target. */
+    private static Path withoutDots(Path absolute) throws IOException {
+        Path resolved = Objects.requireNonNull(absolute.getRoot());
+        for (Path name : absolute) {
+            boolean leavesLink = name.toString().equals("..") && Files.isSymbolicLink(resolved);
+            resolved = (leavesLink ? resolved.toRealPath() : resolved)
+                    .resolve(name)
+                    .normalize();
+        }
+        return resolved;
     }
 
     private static Path requireNoFile(Path path) {

@@ -10,6 +10,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.time.OffsetTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -275,5 +278,54 @@ class MisleadingFilesTest {
                 .hasMessageNotContaining("''");
         String total = file("tier,kg\na,1\nb,2\nTotal,3\n");
         assertThatThrownBy(() -> session.csv(total).rows()).hasMessageContaining("skipLastLines(0)");
+    }
+
+    private String zip(String... names) throws IOException {
+        Path archive = Files.createTempFile(directory, "archive", ".zip");
+        try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(archive)) {
+            for (String name : names) {
+                out.putArchiveEntry(new ZipArchiveEntry(name));
+                out.write(name.getBytes(StandardCharsets.UTF_8));
+                out.closeArchiveEntry();
+            }
+        }
+        return archive.toString();
+    }
+
+    @Test
+    void everyFileOfAZipArchiveIsReadOnce() throws IOException {
+        assertThat(session.textFile(zip("./a", "b", ".hidden")).collect()).containsExactly("./a", "b");
+        String twice = zip("a", "a");
+        assertThatThrownBy(() -> session.textFile(twice).collect()).hasMessageContaining("two files named a");
+    }
+
+    record Source(int id, String _from) {}
+
+    @Test
+    void partitionsOfAColumnWithAnUnderscoreAreAllRead() {
+        String table = directory.resolve("table").toString();
+        List<Source> rows = List.of(new Source(1, "a"), new Source(2, "b\u2028c"));
+        session.of(rows).writeCsv(table).partitionBy("_from").saveRecords(Source.class);
+        assertThat(session.csv(table).records(Source.class).collect()).containsExactlyInAnyOrderElementsOf(rows);
+    }
+
+    @Test
+    void anOutputPathThatLeavesALinkIsTheOneThatIsRead() throws IOException {
+        Path target = Files.createDirectories(directory.resolve("real/inner"));
+        String path = Files.createSymbolicLink(directory.resolve("link"), target) + "/../out";
+        Path unrelated = Files.writeString(
+                Files.createDirectory(directory.resolve("out")).resolve("file"), "kept");
+        session.of(List.of("new")).writeText(path).overwrite(true).save();
+        assertThat(session.textFile(path).collect()).containsExactly("new");
+        assertThat(unrelated).hasContent("kept");
+    }
+
+    @Test
+    void partsOfTwoObjectFilesAreNotMixed() {
+        for (String name : List.of("a", "b")) {
+            session.range(0, 4).repartition(2).saveAsObjectFile(directory + "/" + name);
+        }
+        assertThatThrownBy(() -> session.objectFile(directory + "/a/part-00000," + directory + "/b/part-00001"))
+                .hasMessageContaining("several directories");
     }
 }
