@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** How much a Parquet scan reads for operators and actions that take one row at a time, and in one batch. */
 class ScanPruningTest {
@@ -126,22 +128,28 @@ class ScanPruningTest {
     record Large(int id, String text, byte[] bytes) {}
 
     /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
-    @Test
-    void aBatchOfLargeValuesHasFewRows() {
-        String path = directory.resolve("large").toString();
+    @ParameterizedTest
+    @EnumSource
+    void aBatchOfLargeValuesHasFewRows(FileFormat format) {
+        int bytes = format == FileFormat.PARQUET ? 20_000 : 1;
+        String path = directory.resolve("large-" + format).toString();
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             Dataset<Large> rows = session.range(0, 1_500)
                     .coalesce(1)
-                    .map(n -> new Large(n.intValue(), "x".repeat(20_000) + n % 1_000, new byte[20_000]));
-            ParquetFiles.write(rows, path).saveRecords(Large.class);
+                    .map(n -> new Large(n.intValue(), "x".repeat(20_000) + n % 1_000, new byte[bytes]));
+            format.write(rows, Large.class, path);
         }
-        assertThat(vectorizedRows(path, row -> row.text().charAt(0) == 'x' ? 1 : 0))
+        assertThat(vectorizedRows(format, path, row -> row.text().charAt(0) == 'x' ? 1 : 0))
                 .isZero();
-        assertThat(vectorizedRows(path, row -> row.bytes().length / 20_000)).isZero();
-        assertThat(vectorizedRows(path, row -> row.id() < 0 ? 0 : 1)).isPositive();
+        if (format != FileFormat.PARQUET) {
+            return;
+        }
+        assertThat(vectorizedRows(format, path, row -> row.bytes().length / 20_000))
+                .isZero();
+        assertThat(vectorizedRows(format, path, row -> row.id() < 0 ? 0 : 1)).isPositive();
     }
 
-    private static long vectorizedRows(String path, SerializableToLongFunction<Large> one) {
+    private static long vectorizedRows(FileFormat format, String path, SerializableToLongFunction<Large> one) {
         AtomicLong vectorized = new AtomicLong();
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             session.addListener(event -> {
@@ -149,7 +157,7 @@ class ScanPruningTest {
                     vectorized.addAndGet(task.vectorizedRows());
                 }
             });
-            Dataset<Large> rows = ParquetFiles.read(session, path).records(Large.class);
+            Dataset<Large> rows = format.read(session, Large.class, path);
             assertThat(rows.summarize(Aggregators.sumLong(one))).contains(1_500L);
         }
         return vectorized.get();

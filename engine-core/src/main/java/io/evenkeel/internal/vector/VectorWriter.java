@@ -62,6 +62,8 @@ public final class VectorWriter {
 
     private int lengthBefore;
 
+    private long objectBytesBefore;
+
     /** @param type a primitive type, or a class that all values have */
     public VectorWriter(Class<?> type, Usage usage, ObjectSizes sizes) {
         this.codec = CodecRegistry.forImmutable(type).orElse(null);
@@ -82,6 +84,7 @@ public final class VectorWriter {
         objects = null;
         rows = 0;
         lengthBefore = 0;
+        objectBytesBefore = 0;
     }
 
     public Vector vector() {
@@ -120,6 +123,13 @@ public final class VectorWriter {
 
     private boolean hasRoom(int length) {
         return length <= Batch.MAX_BYTES - (dictionary.length() - lengthBefore);
+    }
+
+    /** Returns the size of the values that the current batch has added. */
+    public long batchBytes() {
+        return dictionary == Dictionary.EMPTY
+                ? 0
+                : dictionary.length() - lengthBefore + (objects == null ? 0 : objects.bytes() - objectBytesBefore);
     }
 
     private int intern(int added) {
@@ -179,6 +189,7 @@ public final class VectorWriter {
         }
         rows += count;
         lengthBefore = dictionary.length();
+        objectBytesBefore = objects == null ? 0 : objects.bytes();
         boolean wasShared = isShared;
         isShared = isShared
                 && !expectsDistinct

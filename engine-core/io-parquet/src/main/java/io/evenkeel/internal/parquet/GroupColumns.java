@@ -173,7 +173,6 @@ final class GroupColumns implements Closeable {
                 assembled.read(into, group, span);
                 added(span);
             }
-            into.addBytes((into.size() - earlier) * rowBytes());
             next += count;
             rowsRead += count;
             rowsSkipped += next - first - (into.size() - earlier);

@@ -90,6 +90,15 @@ public final class ComponentWriter {
         }
     }
 
+    /** Returns the size of the child vectors of all lists in the current batch. */
+    long listBytes() {
+        long bytes = list == null ? 0 : list.batchBytes();
+        for (int i = 0; i < properties.size(); i++) {
+            bytes += properties.get(i).listBytes();
+        }
+        return bytes;
+    }
+
     /** Returns whether it is read, or a part of it. Otherwise it need not be written. */
     public boolean isWanted() {
         return isWanted;

@@ -47,6 +47,11 @@ public final class ListWriter {
         size = end;
     }
 
+    /** Returns the size of the elements in the current batch. */
+    long batchBytes() {
+        return child.batchBytes() + (long) Long.BYTES * size * child.vectors().length;
+    }
+
     void nextBatch(List<VectorWriter> shared) {
         child.nextBatch(size, shared);
         size = 0;

@@ -64,7 +64,6 @@ public final class ScanBatch {
     private long dictionaryBytes;
     private int capacity = FIRST_ROWS;
     private int size;
-    private long bytes;
 
     private ScanBatch(ScanLayout layout) {
         this.layout = layout;
@@ -176,14 +175,6 @@ public final class ScanBatch {
         capacity = size;
     }
 
-    /** Counts the estimated bytes of rows that were added, and ends the batch if its rows are large. */
-    public void addBytes(long added) {
-        bytes += added;
-        if (bytes >= Batch.MAX_BYTES) {
-            end();
-        }
-    }
-
     int components() {
         return layout.properties().size();
     }
@@ -206,6 +197,9 @@ public final class ScanBatch {
     /** Completes rows that were written for all wanted components. Values after them are ignored. */
     public void added(int rows) {
         size += rows;
+        if (vectors.batchBytes() >= Batch.MAX_BYTES) {
+            end();
+        }
     }
 
     /** Adds a record, to which no {@linkplain #select predicate} is applied. */
@@ -213,7 +207,8 @@ public final class ScanBatch {
         if (selection != null) {
             selection.exempt(size);
         }
-        vectors.store(row, size++);
+        vectors.store(row, size);
+        added(1);
     }
 
     /** Returns the rows that were added and pass the predicate, which are valid until {@link #clear}. */
@@ -244,7 +239,6 @@ public final class ScanBatch {
             selection.clear();
         }
         size = 0;
-        bytes = 0;
         capacity = Batch.MAX_ROWS;
     }
 

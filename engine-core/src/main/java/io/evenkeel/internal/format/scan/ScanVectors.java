@@ -124,4 +124,13 @@ final class ScanVectors {
         }
         root.nextBatch(shared);
     }
+
+    /** Returns the size of the strings, objects and list elements that the current batch has added. */
+    long batchBytes() {
+        long bytes = root.listBytes();
+        for (VectorWriter writer : writers) {
+            bytes += writer.batchBytes();
+        }
+        return bytes;
+    }
 }
