@@ -98,7 +98,7 @@ public final class BatchedRows {
 
     /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that rejects batches. */
     public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
-        return sink instanceof ColumnSink || isDeclared ? pushAll(sink, reader) : give(sink);
+        return (sink instanceof ColumnSink || isDeclared) ? pushAll(sink, reader) : give(sink);
     }
 
     private boolean push(Sink<? super Object> sink, Reader reader, int mostRefusals) throws Exception {
