@@ -3,12 +3,12 @@ package io.evenkeel.internal.lambda;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.lambda.ContainerMethods.Effect;
-import io.evenkeel.internal.lambda.Value.Callback;
 import io.evenkeel.internal.lambda.Value.Callbacks;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Closure;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Container;
+import io.evenkeel.internal.lambda.Value.FunctionArgument;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Instance;
 import java.lang.invoke.MethodType;
@@ -85,7 +85,7 @@ final class ContainerCalls {
             }
         }
         if (isHeap) {
-            pass(created.elements(), new Callback(Comparator.class, arguments.get(arguments.size() - 1)));
+            pass(created.elements(), new FunctionArgument(Comparator.class, arguments.get(arguments.size() - 1)));
         }
         calls.initialize(type, constructor, others);
         return created;
@@ -117,9 +117,9 @@ final class ContainerCalls {
             if (type.isPrimitive()) {
                 findings.consume(arguments.get(i));
             } else if (isFunction(type)) {
-                operand = apply(container.elements(), new Callback(type, arguments.get(i)));
+                operand = apply(container.elements(), new FunctionArgument(type, arguments.get(i)));
             } else if (type == Comparator.class) {
-                pass(container.elements(), new Callback(type, arguments.get(i)));
+                pass(container.elements(), new FunctionArgument(type, arguments.get(i)));
             } else {
                 operand = arguments.get(i);
             }
@@ -150,7 +150,7 @@ final class ContainerCalls {
                 if (operand.equals(LIST_COLLECTOR)) {
                     yield calls.values.view(List.class, calls.values.merge(container.elements(), OTHER_ELEMENT));
                 }
-                pass(container.elements(), new Callback(Object.class, operand));
+                pass(container.elements(), new FunctionArgument(Object.class, operand));
                 yield new Computed(type);
             }
         };
@@ -195,15 +195,15 @@ final class ContainerCalls {
         }
         markImpure(method);
         arguments.forEach(findings::consume);
-        List<Callback> callbacks = new ArrayList<>();
+        List<FunctionArgument> callbacks = new ArrayList<>();
         for (int i = 0; i < receivers; i++) {
-            callbacks.add(new Callback(operandType(method, i), arguments.get(i)));
+            callbacks.add(new FunctionArgument(operandType(method, i), arguments.get(i)));
         }
         return calls.values.bounded(new Callbacks(method.getReturnType(), callbacks));
     }
 
     /** Records that the JDK passes elements to a function, comparator or collector, and may read all that it returns. */
-    private void pass(Value element, Callback callback) {
+    private void pass(Value element, FunctionArgument callback) {
         Value function = callback.function();
         // A comparator that is null stands for the natural order.
         boolean isNotNull = function instanceof Closure || function instanceof Instance || function instanceof Captured;
@@ -218,7 +218,7 @@ final class ContainerCalls {
     }
 
     @CanIgnoreReturnValue
-    private Value apply(Value element, Callback callback) {
+    private Value apply(Value element, FunctionArgument callback) {
         Method method = MethodResolver.functionalMethod(callback.type());
         List<Value> arguments = new ArrayList<>(List.of(callback.function()));
         arguments.addAll(Collections.nCopies(method.getParameterCount(), element));

@@ -137,7 +137,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     }
 
     /** A comparator or collector of the JDK that uses an element only by passing it to these functions. */
-    record Callbacks(Class<?> type, List<Callback> callbacks) implements Value {
+    record Callbacks(Class<?> type, List<FunctionArgument> callbacks) implements Value {
         public Callbacks {
             callbacks = List.copyOf(callbacks);
         }
@@ -152,7 +152,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     }
 
     /** A function, comparator or collector, with the interface through which the JDK calls it. */
-    record Callback(Class<?> type, Value function) {}
+    record FunctionArgument(Class<?> type, Value function) {}
 
     /**
      * A lambda that the analysed function creates. What its body reads of the captured values already counts as read.
