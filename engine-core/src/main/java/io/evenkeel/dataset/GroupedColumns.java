@@ -97,7 +97,8 @@ final class GroupedColumns {
             boolean isIncluded = includes(other.combiner(), part.combiner());
             if ((isIncluded || includes(part.combiner(), other.combiner()))
                     && FunctionKey.of(other.input()).equals(input)
-                    && Purity.isPure(part.input())) {
+                    && Purity.isPure(part.input())
+                    && Purity.isPureCombiner(part.combiner())) {
                 parts.set(i, isIncluded ? other : part);
                 return i;
             }

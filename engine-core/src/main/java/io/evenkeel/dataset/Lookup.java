@@ -1,7 +1,10 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
@@ -9,7 +12,6 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
-import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +23,19 @@ final class Lookup {
 
     private Lookup() {}
 
-    static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key) {
+    /** Broadcasts the key, which encodes it as a shuffle does: a pair or a record need not be serializable. */
+    static <K, V> List<V> ofEncoded(KeyedDataset<K, V> rows, CallSite site, K key) {
+        Broadcast<K> wanted = rows.session.broadcast(key);
+        try {
+            return of(rows, site, key, pair -> StructuralEquality.equals(wanted.value(), pair.key()));
+        } finally {
+            wanted.destroy();
+        }
+    }
+
+    static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key, SerializablePredicate<Pair<K, V>> isKey) {
         PipeNode found = new PipeNode(
-                rows.session.newNode(),
-                site,
-                rows.node,
-                new FilterOperator<>(new Projections.IsKey<K, V>(key)),
-                Determinism.DETERMINATE);
+                rows.session.newNode(), site, rows.node, new FilterOperator<>(isKey), Determinism.DETERMINATE);
         TreeMap<PartitionIndex, List<Pair<K, V>>> parts = new TreeMap<>();
         rows.session.run(found, Actions.<Pair<K, V>>collect(), partitions(rows, site, key), site, parts::put);
         List<V> values = new ArrayList<>();

@@ -116,19 +116,24 @@ final class BlockWriter {
     private Records<Object> onDisk(Records<Object> rows, List<SerializedBatches> begun, BatchSerializer encoder)
             throws Exception {
         DiskBlock disk;
+        boolean[] isComputing = {false}; // the rows' own exceptions are no failures of the disk
         try (DiskBlockWriter file = store.newFile(id, maker)) {
             for (SerializedBatches some : begun) {
                 for (SerializedBatch chunk = some.next(); chunk != null; chunk = some.next()) {
                     file.write(chunk);
                 }
             }
+            isComputing[0] = true;
             encoder.serialize(rows, chunk -> {
+                isComputing[0] = false;
                 file.write(chunk);
+                isComputing[0] = true;
                 return true;
             });
+            isComputing[0] = false;
             disk = file.finish();
         } catch (IOException e) {
-            throw store.writeFailed(id, e);
+            throw isComputing[0] ? e : store.writeFailed(id, e);
         }
         rows.close();
         return store.add(new StoredBlock(id, level, maker, null, disk));

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -229,7 +228,7 @@ public final class ValueCopier {
         } else if (type == LinkedHashSet.class) {
             return fill(value, new LinkedHashSet<>());
         } else if (type == TreeSet.class) {
-            return fill(value, new TreeSet<>(copyOrder(((TreeSet<Object>) value).comparator())));
+            return fill(value, new TreeSet<>(((TreeSet<Object>) value).comparator()));
         } else if (type == HashMap.class) {
             return fill(value, new HashMap<>());
         } else if (type == LinkedHashMap.class) {
@@ -237,7 +236,7 @@ public final class ValueCopier {
             empty.clear(); // only a clone has the original's access order
             return fill(value, empty);
         } else if (type == TreeMap.class) {
-            return fill(value, new TreeMap<>(copyOrder(((TreeMap<Object, Object>) value).comparator())));
+            return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
         } else if (type == BitSet.class) {
             return remember(value, ((BitSet) value).clone());
         } else if (value instanceof StringBuilder builder) {
@@ -265,14 +264,6 @@ public final class ValueCopier {
     private <T> T combine(T original, T empty, BiConsumer<T, T> combine) {
         combine.accept(empty, original);
         return remember(original, empty);
-    }
-
-    /** A comparator of the application may read other parts of the value, as an inner class does. */
-    @SuppressWarnings("unchecked") // a copy has the class of its original
-    private @Nullable Comparator<Object> copyOrder(@Nullable Comparator<Object> order) {
-        return order != null && CopyStrategy.of(order.getClass()).kind() == CopyStrategy.Kind.FIELDS
-                ? (Comparator<Object>) copyPart(order)
-                : order;
     }
 
     private Object fill(Object original, Collection<Object> copy) {

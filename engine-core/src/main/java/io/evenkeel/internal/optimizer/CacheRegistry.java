@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.lambda.RepeatedFunction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PipeNode;
@@ -61,7 +62,7 @@ public final class CacheRegistry {
      * pure, so an impure one gets a new identity from its second use on.
      */
     public <A, B> SerializableFunction<A, B> distinguish(PlanNode input, SerializableFunction<A, B> function) {
-        return isFirstUse(input, function) || Purity.isPure(function) ? function : new Projections.Repeated<>(function);
+        return isFirstUse(input, function) || Purity.isPure(function) ? function : new RepeatedFunction<>(function);
     }
 
     private synchronized boolean isFirstUse(PlanNode input, Object function) {

@@ -7,6 +7,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.lambda.RepeatedFunction;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
@@ -105,14 +106,6 @@ public final class Projections {
         }
     }
 
-    /** Calls a function, but is another object, for code that recognises functions by their identity. */
-    public record Repeated<A, B>(SerializableFunction<A, B> function) implements SerializableFunction<A, B> {
-        @Override
-        public B apply(A row) throws Exception {
-            return function.apply(row);
-        }
-    }
-
     /** Any number of functions. */
     private record InTurn<A, C>(List<SerializableFunction<Object, Object>> functions)
             implements SerializableFunction<A, C> {
@@ -208,7 +201,7 @@ public final class Projections {
             parts = List.of(pair.key(), pair.value());
         } else if (function instanceof ToPairs<?, ?, ?> pairs) {
             parts = List.of(pairs.key(), pairs.values());
-        } else if (function instanceof Repeated<?, ?> repeated) {
+        } else if (function instanceof RepeatedFunction<?, ?> repeated) {
             parts = List.of(repeated.function());
         } else if (function instanceof Fold<?> fold) {
             parts = List.of(fold.function());

@@ -118,7 +118,8 @@ public final class Purity {
         return !(operator instanceof MergeOperator.ZipPartitions);
     }
 
-    private static boolean isPureCombiner(Combiner<?, ?> combiner) {
+    /** Returns whether the functions of a combiner are pure. */
+    public static boolean isPureCombiner(Combiner<?, ?> combiner) {
         List<Object> functions = List.of();
         if (combiner instanceof PartsCombiner<?> several) {
             return several.parts().stream().allMatch(part -> isPure(part.input()) && isPureCombiner(part.combiner()));

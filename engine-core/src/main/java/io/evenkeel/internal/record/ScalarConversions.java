@@ -89,10 +89,12 @@ public final class ScalarConversions {
                 : null;
     }
 
-    /** Returns whether a floating-point number has the value of another number, exactly or as it is printed. */
+    /** Returns whether a floating-point number has the value of another number: exactly, or for a decimal as it is printed. */
     private static boolean isSame(Number number, double near, String printed) {
         BigDecimal exact = decimal(number);
-        return exact.compareTo(new BigDecimal(near)) == 0 || exact.compareTo(new BigDecimal(printed)) == 0;
+        return exact.compareTo(new BigDecimal(near)) == 0
+                || (!(number instanceof Long || number instanceof Integer)
+                        && exact.compareTo(new BigDecimal(printed)) == 0);
     }
 
     private static BigDecimal decimal(Number number) {

@@ -225,33 +225,6 @@ class ValueCopierTest {
         assertThat(copy.content).containsExactly(7).isNotSameAs(item.content);
     }
 
-    private static final class Ranking {
-        final Map<String, Integer> scores = new HashMap<>();
-        final TreeSet<String> names = new TreeSet<>(new ByScore());
-
-        private final class ByScore implements Comparator<String> {
-            @Override
-            public int compare(String one, String other) {
-                return Integer.compare(scores.getOrDefault(one, 0), scores.getOrDefault(other, 0));
-            }
-        }
-
-        void add(String name, int score) {
-            scores.put(name, score);
-            names.add(name);
-        }
-    }
-
-    @Test
-    void theComparatorOfACopyReadsTheCopy() {
-        Ranking original = new Ranking();
-        original.add("a", 2);
-        Ranking copy = ValueCopier.copy(original);
-        copy.add("b", 3);
-        copy.add("c", 1);
-        assertThat(copy.names).containsExactly("c", "a", "b");
-    }
-
     @Test
     void summaryStatisticsAndEntriesAreCopied() {
         LongSummaryStatistics statistics = LongStream.of(1, 5).summaryStatistics();

@@ -172,16 +172,18 @@ final class ColumnNode {
     }
 
     /**
-     * Returns the most bytes that one value copies from the dictionaries of byte arrays, which rows must not share. Before
-     * its dictionary is read, the size of a chunk is the bound.
+     * Returns the most bytes that one value copies from the dictionaries of byte arrays, which rows must not share.
+     *
+     * @param isCautious whether the size of a chunk is the bound until its dictionary is read
      */
-    long copiedBytes() {
-        long bytes = elements == null ? 0 : elements.copiedBytes();
+    long copiedBytes(boolean isCautious) {
+        long bytes = elements == null ? 0 : elements.copiedBytes(isCautious);
         for (ColumnNode child : children) {
-            bytes += child.copiedBytes();
+            bytes += child.copiedBytes(isCautious);
         }
         if (reading instanceof ScalarReading && type.javaClass() == byte[].class) {
-            return isOpen && filler != null ? filler.longestEntry() : Math.max(0, chunk().getTotalUncompressedSize());
+            long unopened = isCautious ? Math.max(0, chunk().getTotalUncompressedSize()) : 0;
+            return isOpen && filler != null ? filler.longestEntry() : unopened;
         }
         return bytes;
     }

@@ -212,10 +212,12 @@ final class GroupColumns implements Closeable {
 
     /** Returns the estimated size of the wanted columns of a row in the current row group; at least 1. */
     private long rowBytes() {
+        // A filter may leave a column unopened for the whole row group, which would then be tested a row at a time.
+        boolean opensAll = condition == null && into.filter() == null;
         long bytes = 1;
         for (int i = 0; i < storedRowBytes.length; i++) {
             ColumnNode column = columns.get(i);
-            bytes += into.isWanted(i) ? storedRowBytes[i] + (column == null ? 0 : column.copiedBytes()) : 0;
+            bytes += into.isWanted(i) ? storedRowBytes[i] + (column == null ? 0 : column.copiedBytes(opensAll)) : 0;
         }
         return bytes;
     }

@@ -5,13 +5,19 @@ import static java.lang.Double.NEGATIVE_INFINITY;
 import static java.lang.Double.NaN;
 import static java.lang.Double.POSITIVE_INFINITY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import io.evenkeel.stats.LongAccumulator;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +108,27 @@ class AggregateLimitsTest {
                         .reduce(AggregateLimitsTest::plus)
                         .orElseThrow()[0])
                 .isEqualTo(499_500);
+    }
+
+    @Test
+    void aLongIsNotRoundedToADoubleThatOnlyPrintsLikeIt() {
+        Schema doubles = Schema.of().with("x", ColumnType.DOUBLE);
+        assertThat(Row.of(doubles, 1L << 60).getDouble("x")).isEqualTo(0x1p60);
+        assertThatThrownBy(() -> Row.of(doubles, 1_234_567_890_123_456_770L)).hasMessageContaining("x");
+    }
+
+    @Test
+    void twoSumsOfOneImpureFunctionBothCallIt() {
+        LongAccumulator calls = SESSION.longAccumulator("calls");
+        SerializableToDoubleFunction<Long> counted = n -> {
+            calls.add(1);
+            return n;
+        };
+        assertThat(SESSION.range(0, 4)
+                        .aggregateBy(Aggregators.sumDouble(counted), Aggregators.sumDouble(counted), Pair::of)
+                        .collect())
+                .containsExactly(Pair.of(6.0, 6.0));
+        assertThat(calls.value()).isEqualTo(8);
     }
 
     @Test

@@ -10,16 +10,21 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.Histogram;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Schema;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.Seeds;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -263,6 +268,40 @@ class TransformsAndActionsTest {
         assertThat(withRandomValues(keys).values().collect())
                 .doesNotContainAnyElementsOf(ofFirst.values())
                 .doesNotContainAnyElementsOf(ofSecond.values());
+    }
+
+    record Name(String text) {}
+
+    @Test
+    @SuppressWarnings("NullAway") // the function is never called
+    void anImpureLambdaKeepsItsResultTypeAtItsSecondUse() {
+        Map<Long, Name> names = new HashMap<>();
+        SerializableFunction<Long, Name> name = names::get;
+        KeyedDataset<Long, Long> none = session.range(0, 0).keyBy(n -> n);
+        Schema first = none.mapValues(name).values().schema();
+        assertThat(none.mapValues(name).values().schema()).isEqualTo(first);
+    }
+
+    @Test
+    void aKeyThatIsNotSerializableCanBeLookedUp() {
+        KeyedDataset<Pair<Long, String>, Long> rows = session.range(0, 6).keyBy(n -> Pair.of(n % 3, "a"));
+        assertThat(rows.lookup(Pair.of(1L, "a"))).containsExactly(1L, 4L);
+        assertThat(rows.reduceByKey(Long::sum).lookup(Pair.of(2L, "a"))).containsExactly(7L);
+    }
+
+    @Test
+    void aPartitionIsStillCachedOnDiskAfterItsFunctionFailed(@TempDir File marks) {
+        Dataset<UUID> ids = session.range(0, 4)
+                .map(n -> {
+                    if (n == 0 && !new File(marks, "ready").exists()) {
+                        throw new IOException("not ready");
+                    }
+                    return UUID.randomUUID();
+                })
+                .persist(StorageLevel.DISK_ONLY);
+        assertThatThrownBy(ids::collect).hasMessageContaining("not ready");
+        assertThat(new File(marks, "ready").mkdir()).isTrue();
+        assertThat(ids.collect()).isEqualTo(ids.collect());
     }
 
     @Test
