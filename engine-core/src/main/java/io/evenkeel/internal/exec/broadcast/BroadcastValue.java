@@ -47,9 +47,11 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
         LZ4Compressor compressor = Lz4.compressor();
         int pieceBytes = Math.toIntExact(settings.blockSize().bytes());
         List<BroadcastChunk> pieces = new ArrayList<>();
-        for (int offset = 0; offset < bytes.length; offset += Math.min(pieceBytes, bytes.length - offset)) {
+        int offset = 0;
+        while (offset < bytes.length) {
             int length = Math.min(pieceBytes, bytes.length - offset);
             byte[] stored = Arrays.copyOfRange(bytes, offset, offset + length);
+            offset += length;
             if (settings.compress()) {
                 byte[] compressed = compressor.compress(stored);
                 stored = compressed.length < length ? compressed : stored;

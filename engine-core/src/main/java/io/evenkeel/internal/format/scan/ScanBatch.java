@@ -47,7 +47,7 @@ public final class ScanBatch {
     private @Nullable ColumnSink unexamined;
 
     private @Nullable ScanFilter filter;
-    private LongPredicate account = held -> true;
+    private LongPredicate account = bytes -> true;
 
     /** The batch that the filter decodes its columns into, whose dictionaries count towards this one's. */
     private @Nullable ScanBatch sibling;
@@ -128,14 +128,14 @@ public final class ScanBatch {
     ScanBatch sibling() {
         sibling = new ScanBatch(layout);
         sibling.readOnly(wantedColumns);
-        sibling.account = held -> reserve();
+        sibling.account = bytes -> reserve();
         return sibling;
     }
 
     /** Returns an empty batch of other rows that shares the memory account. It replaces the last such batch. */
     public ScanBatch companion(RowClass rows) {
         companion = of(rows).orElseThrow();
-        companion.account = held -> reserve();
+        companion.account = bytes -> reserve();
         return companion;
     }
 
@@ -255,9 +255,9 @@ public final class ScanBatch {
 
     /** Returns whether the dictionaries may keep their size. */
     private boolean reserve() {
-        long held = dictionaryBytes
+        long bytes = dictionaryBytes
                 + (sibling == null ? 0 : sibling.dictionaryBytes)
                 + (companion == null ? 0 : companion.dictionaryBytes);
-        return held <= MAX_DICTIONARY_BYTES && account.test(held - held % ACCOUNTING_STEP);
+        return bytes <= MAX_DICTIONARY_BYTES && account.test(bytes - bytes % ACCOUNTING_STEP);
     }
 }
