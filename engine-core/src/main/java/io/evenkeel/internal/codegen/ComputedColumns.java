@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.vector.Placeholders;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.LogicalType;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param rows creates the results from the old and new columns
  * @param types the types of the new columns
  * @param used the old columns that determine the new ones; must not be modified
+ * @param placeholders stand for the strings that the function only passes on
  */
-public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet used, Loops loops) {
+public record ComputedColumns(
+        RecordLoops rows, List<Class<?>> types, BitSet used, Placeholders placeholders, Loops loops) {
 
     /** The limit for the new values of a batch. A function can return far more than it reads. */
     private static final long MAX_BYTES = 2L * Batch.MAX_BYTES;
@@ -41,7 +44,8 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet use
     public static Optional<ComputedColumns> of(
             RecordLoops records, SerializableFunction<Object, Object> function, int columns) {
         BitSet used = new BitSet();
-        return Projection.computing(function, records.form(), used).flatMap(given -> {
+        BitSet passedOn = new BitSet();
+        return Projection.computing(function, records.form(), used, passedOn).flatMap(given -> {
             List<Class<?>> types = new ArrayList<>();
             RowForm form = numbered(given, columns, types);
             if (!types.stream()
@@ -53,7 +57,8 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet use
                     MethodHandles.lookup(),
                     Template.class,
                     List.of(records.maker(used), function, RowShredder.of(onlyNew(form, columns))));
-            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), used, loops));
+            Placeholders placeholders = passedOn.isEmpty() ? Placeholders.NONE : new Placeholders(passedOn);
+            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), used, placeholders, loops));
         });
     }
 
@@ -114,6 +119,9 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet use
         VectorWriter[] writers = new VectorWriter[columns + types.size()];
         for (int i = 0; i < types.size(); i++) {
             writers[columns + i] = new VectorWriter(types.get(i), VectorWriter.Usage.FLAT, new ObjectSizes());
+            if (types.get(i) == String.class) {
+                writers[columns + i].accept(placeholders);
+            }
         }
         return writers;
     }
@@ -133,12 +141,18 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, BitSet use
             }
         }
         try {
+            Vector[] inputs = placeholders.substitute(columns, rows);
             int step = areNumbers() ? count : ROWS_PER_SIZE_CHECK;
             for (int from = 0; from < count; from += step) {
                 if (from > 0 && bytes(writers, columns.length) > MAX_BYTES) {
                     return null;
                 }
-                loops.run(columns, positions, from, Math.min(count, from + step), writers);
+                loops.run(inputs, positions, from, Math.min(count, from + step), writers);
+            }
+            for (int i = columns.length; i < writers.length; i++) {
+                if (!writers[i].resolve(columns, positions, count)) {
+                    return null;
+                }
             }
             return all;
         } catch (Exception e) {

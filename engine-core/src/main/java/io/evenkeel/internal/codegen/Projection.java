@@ -60,8 +60,9 @@ final class Projection {
      * Returns the layout of a pure function's result, with {@link #COMPUTED} columns.
      *
      * @param used receives the columns that the function needs to compute them
+     * @param passedOn receives the columns of strings among these that it only returns, or compares with null
      */
-    static Optional<RowForm> computing(Object function, RowForm rows, BitSet used) {
+    static Optional<RowForm> computing(Object function, RowForm rows, BitSet used, BitSet passedOn) {
         Analysis analysis = LambdaAnalyzer.analyze(function, rows);
         if (!analysis.isPure()) {
             return Optional.empty();
@@ -69,7 +70,23 @@ final class Projection {
         Projection projection = new Projection(rows);
         RowForm form = projection.layout(analysis.result(), Object.class);
         rows.addColumns(analysis.consumed().and(projection.computedFrom), used);
+        BitSet read = new BitSet();
+        rows.addColumns(analysis.consumed().withoutInspected(), read);
+        findStrings(rows, passedOn, read);
+        passedOn.and(used);
+        passedOn.andNot(read);
         return repeatsBean(form) ? Optional.empty() : Optional.of(form);
+    }
+
+    /** Finds the columns of strings, and those whose values the rows read themselves, as a {@code Row} converts them. */
+    private static void findStrings(RowForm form, BitSet strings, BitSet read) {
+        if (form instanceof Column column && column.type() == String.class) {
+            strings.set(column.number());
+        } else if (form instanceof RowForm.Elements) {
+            read.or(form.columns());
+        } else {
+            form.parts().forEach(part -> findStrings(part, strings, read));
+        }
     }
 
     /** Returns whether a result refers to one bean twice, of which the form would create two. */
@@ -104,9 +121,23 @@ final class Projection {
         computes = true;
         computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
         boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
+        if (isKnown && value instanceof Value.Choice choice && isRecord(choice)) {
+            RecordShape shape = RecordShape.of(choice.type());
+            return new Struct(
+                    shape,
+                    shape.components().stream()
+                            .<RowForm>map(component -> new Column(COMPUTED, component.type()))
+                            .toList());
+        }
         boolean mayBeNull = value instanceof Value.Choice;
         Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
         return new Column(COMPUTED, isKnown ? known : declared);
+    }
+
+    /** A record that turns out to be null fails the computation, whose rows are then processed one at a time. */
+    private static boolean isRecord(Value.Choice choice) {
+        return !choice.alternatives().contains(Value.Special.NULL)
+                && RecordLoops.of(choice.type()).isPresent();
     }
 
     private static boolean fits(RowForm form, Class<?> declared) {

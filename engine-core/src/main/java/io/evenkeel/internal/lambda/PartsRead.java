@@ -129,6 +129,14 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
         return !isAll && accessors.containsAll(parts.keySet()) ? parts.getOrDefault(accessor, NOTHING) : ALL;
     }
 
+    /** Returns the same without the parts of which only the class is read, or whether they are null. */
+    public PartsRead withoutInspected() {
+        Map<String, PartsRead> kept = new HashMap<>();
+        parts.forEach((accessor, read) -> kept.put(accessor, read.withoutInspected()));
+        kept.values().removeIf(NOTHING::equals);
+        return isAll ? this : new PartsRead(false, kept);
+    }
+
     /** Returns what either of two consumers reads. */
     public PartsRead and(PartsRead other) {
         if (isAll || other.isAll) {

@@ -64,6 +64,8 @@ public final class VectorWriter {
 
     private long objectBytesBefore;
 
+    private Placeholders placeholders = Placeholders.NONE;
+
     /** @param type a primitive type, or a class that all values have */
     public VectorWriter(Class<?> type, Usage usage, ObjectSizes sizes) {
         this.codec = CodecRegistry.forImmutable(type).orElse(null);
@@ -108,7 +110,58 @@ public final class VectorWriter {
 
     /** Sets the value of a row in a column of objects. */
     public void set(int row, @Nullable Object value) {
-        setWord(row, value == null ? 0 : idOf(value));
+        int source = value == null ? -1 : placeholders.columnOf(value);
+        setWord(row, value == null ? 0 : source < 0 ? idOf(value) : ~source);
+    }
+
+    /** Makes {@link #set} accept placeholders. The rows that got one are incomplete until they are {@link #resolve}d. */
+    public void accept(Placeholders accepted) {
+        placeholders = accepted;
+    }
+
+    /**
+     * Replaces the placeholders at some positions with the strings that their columns have there. If all values are from
+     * one column, the vector shares its dictionary.
+     *
+     * @return false if the strings are too long for a batch
+     */
+    public boolean resolve(Vector[] columns, int[] positions, int count) {
+        if (placeholders == Placeholders.NONE) {
+            return true;
+        }
+        long[] ids = vector.open(0);
+        int only = dictionary.size() == 1 ? onlySource(ids, positions, count) : -1;
+        if (only >= 0) {
+            vector.use(columns[only].dictionary());
+        }
+        for (int i = 0; i < count; i++) {
+            int row = positions[i];
+            if (ids[row] < 0) {
+                Vector source = columns[(int) ~ids[row]];
+                ids[row] = only >= 0 ? source.get(row) : copyString(source.dictionary(), (int) source.get(row));
+                if (ids[row] < 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Returns the column that all placeholders stand for, or -1 if there is none or more than one. */
+    private static int onlySource(long[] ids, int[] positions, int count) {
+        long all = -1;
+        long any = 0;
+        for (int i = 0; i < count; i++) {
+            long id = ids[positions[i]];
+            all &= id == 0 ? -1 : id;
+            any |= id;
+        }
+        return all == any ? (int) ~all : -1;
+    }
+
+    /** Returns the id of the copy, or -1 if the string is too long. */
+    private int copyString(Dictionary strings, int id) {
+        return strings.isUtf8() && hasRoom(strings.length(id)) ? intern(dictionary.add(strings, id)) : -1;
     }
 
     private int idOf(Object value) {
