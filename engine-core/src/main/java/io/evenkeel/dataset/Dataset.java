@@ -376,13 +376,13 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         }
         List<Dataset<T>> parts = new ArrayList<>();
         SamplePlacement rows = SamplePlacement.ofSplit(session.nodeFactory(), site, node);
-        RowOffsets places = new RowOffsets();
+        RowOffsets offsets = new RowOffsets();
         double from = 0;
         double before = 0;
         for (int i = 0; i < weights.length; i++) {
             before += weights[i];
             double to = i == weights.length - 1 ? 1 : before / sum;
-            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>("randomSplit", from, to, seed, places))));
+            parts.add(new Dataset<>(session, rows.draw(new SampleOperator<T>("randomSplit", from, to, seed, offsets))));
             from = to;
         }
         return parts;

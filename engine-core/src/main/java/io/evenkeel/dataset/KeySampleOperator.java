@@ -10,7 +10,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
 
 /** Samples pairs, each with the probability given for its key. */
-record KeySampleOperator<K, V>(SerializableFunction<? super K, Double> fraction, long seed, RowOffsets places)
+record KeySampleOperator<K, V>(SerializableFunction<? super K, Double> fraction, long seed, RowOffsets offsets)
         implements DrawingOperator<Pair<K, V>, Pair<K, V>> {
 
     @Override
@@ -24,7 +24,7 @@ record KeySampleOperator<K, V>(SerializableFunction<? super K, Double> fraction,
     }
 
     @Override
-    public DrawingOperator<Pair<K, V>, Pair<K, V>> withNewPlaces() {
+    public DrawingOperator<Pair<K, V>, Pair<K, V>> withUnassignedOffsets() {
         return new KeySampleOperator<>(fraction, seed, new RowOffsets());
     }
 

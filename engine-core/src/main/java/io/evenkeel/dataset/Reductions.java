@@ -96,8 +96,9 @@ final class Reductions {
         Dataset.requirePartitions(site, partitions);
         if (made instanceof PipeNode pipe && pipe.callSite() == pipe.input().callSite()) {
             PlanNode changed = repartitioned(session, pipe.input(), partitions);
-            Operator<?, ?> operator =
-                    pipe.operator() instanceof DrawingOperator<?, ?> sample ? sample.withNewPlaces() : pipe.operator();
+            Operator<?, ?> operator = pipe.operator() instanceof DrawingOperator<?, ?> sample
+                    ? sample.withUnassignedOffsets()
+                    : pipe.operator();
             return new PipeNode(session.newNode(), pipe.callSite(), changed, operator, pipe.promise());
         }
         if (made instanceof ReduceNode reduce) {

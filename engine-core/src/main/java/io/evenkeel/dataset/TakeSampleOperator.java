@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
  *
  * @param rows the sample size, which is also the maximum for each partition
  */
-record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOffsets places)
+record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOffsets offsets)
         implements DrawingOperator<T, Pair<Double, T>> {
 
     @Override
@@ -27,7 +27,7 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
     }
 
     @Override
-    public DrawingOperator<T, Pair<Double, T>> withNewPlaces() {
+    public DrawingOperator<T, Pair<Double, T>> withUnassignedOffsets() {
         return new TakeSampleOperator<>(withReplacement, rows, seed, new RowOffsets());
     }
 

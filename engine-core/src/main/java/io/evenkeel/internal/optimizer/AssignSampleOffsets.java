@@ -57,13 +57,13 @@ final class AssignSampleOffsets implements Rule {
         for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof PipeNode pipe
                     && pipe.operator() instanceof DrawingOperator<?, ?> sample
-                    && !sample.places().areKnown()) {
+                    && !sample.offsets().areKnown()) {
                 List<Origin> offsets = new ArrayList<>();
                 int number = 0;
                 for (PlanNode origin : SampleOrigins.of(pipe.input())) {
                     addOffsets(origin, RowDraws.origin(number++), pipe.callSite(), offsets);
                 }
-                sample.places().settle(offsets);
+                sample.offsets().settle(offsets);
             }
         }
         return plan;

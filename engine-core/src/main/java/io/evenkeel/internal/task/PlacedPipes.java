@@ -31,7 +31,7 @@ final class PlacedPipes {
                 RowDraws draws = new RowDraws(drawing++);
                 all.add(
                         origin,
-                        new Pipe(new OffsetOperator<>(drawn.places(), pipe.partition(), draws), pipe.partition()));
+                        new Pipe(new OffsetOperator<>(drawn.offsets(), pipe.partition(), draws), pipe.partition()));
                 all.add(new Pipe(drawn.drawingFrom(draws), pipe.partition()));
             } else {
                 all.add(pipe);

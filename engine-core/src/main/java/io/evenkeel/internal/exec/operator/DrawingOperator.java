@@ -10,10 +10,10 @@ import io.evenkeel.operator.TaskContext;
 public interface DrawingOperator<I, O> extends Operator<I, O> {
 
     /** Returns the offsets of its input rows. */
-    RowOffsets places();
+    RowOffsets offsets();
 
     /** Returns the same operator for an input with other partitions, whose offsets are yet to be assigned. */
-    DrawingOperator<I, O> withNewPlaces();
+    DrawingOperator<I, O> withUnassignedOffsets();
 
     /** Opens the operator on its input; {@code draws} supplies the random numbers for the input's current row. */
     Records<O> open(Records<I> input, RowDraws draws) throws Exception;
@@ -23,7 +23,7 @@ public interface DrawingOperator<I, O> extends Operator<I, O> {
     default Records<O> open(Records<I> input, TaskContext context) throws Exception {
         RowDraws draws = new RowDraws(0);
         int partition = context.partition().value();
-        return open(new OffsetOperator<I>(places(), partition, draws).open(input, context), draws);
+        return open(new OffsetOperator<I>(offsets(), partition, draws).open(input, context), draws);
     }
 
     /** Returns this operator with random numbers whose current row is tracked elsewhere. */

@@ -13,7 +13,7 @@ import java.io.IOException;
  *
  * @param partition the partition of the operator that uses the random numbers
  */
-public record OffsetOperator<T>(RowOffsets places, int partition, RowDraws draws) implements Operator<T, T> {
+public record OffsetOperator<T>(RowOffsets offsets, int partition, RowDraws draws) implements Operator<T, T> {
 
     @Override
     public String name() {
@@ -27,7 +27,7 @@ public record OffsetOperator<T>(RowOffsets places, int partition, RowDraws draws
 
     @Override
     public Records<T> open(Records<T> input, TaskContext context) {
-        return new Placed<>(input, places.of(partition), draws);
+        return new Placed<>(input, offsets.of(partition), draws);
     }
 
     private static final class Placed<T> implements Records<T> {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Samples with replacement: the count of each row is Poisson-distributed with mean {@code fraction}. */
-public record ResampleOperator<T>(double fraction, long seed, RowOffsets places) implements DrawingOperator<T, T> {
+public record ResampleOperator<T>(double fraction, long seed, RowOffsets offsets) implements DrawingOperator<T, T> {
 
     @Override
     public String name() {
@@ -25,7 +25,7 @@ public record ResampleOperator<T>(double fraction, long seed, RowOffsets places)
     }
 
     @Override
-    public DrawingOperator<T, T> withNewPlaces() {
+    public DrawingOperator<T, T> withUnassignedOffsets() {
         return new ResampleOperator<>(fraction, seed, new RowOffsets());
     }
 

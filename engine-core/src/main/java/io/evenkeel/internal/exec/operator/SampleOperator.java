@@ -10,7 +10,7 @@ import io.evenkeel.internal.record.Records;
  * @param from the inclusive lower bound, 0 or more
  * @param to the exclusive upper bound, 1 or less
  */
-public record SampleOperator<T>(String name, double from, double to, long seed, RowOffsets places)
+public record SampleOperator<T>(String name, double from, double to, long seed, RowOffsets offsets)
         implements DrawingOperator<T, T> {
 
     @Override
@@ -24,7 +24,7 @@ public record SampleOperator<T>(String name, double from, double to, long seed, 
     }
 
     @Override
-    public DrawingOperator<T, T> withNewPlaces() {
+    public DrawingOperator<T, T> withUnassignedOffsets() {
         return new SampleOperator<>(name, from, to, seed, new RowOffsets());
     }
 
