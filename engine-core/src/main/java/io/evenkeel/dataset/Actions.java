@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.Combiners;
@@ -16,11 +17,14 @@ import io.evenkeel.internal.exec.operator.BuiltInAction;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowCount;
+import io.evenkeel.internal.exec.operator.TopHeap;
+import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.result.DriverHeap;
 import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultWriter;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.PulledRows;
@@ -31,12 +35,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The per-partition part of each action. Stateless. */
 final class Actions {
 
     private static final int CHECK_EVERY = 1 << 12;
+
+    /** The least size of a row in a top-n heap. */
+    private static final int HEAP_ENTRY_BYTES = 64;
 
     private Actions() {}
 
@@ -82,17 +88,29 @@ final class Actions {
     }
 
     /**
-     * Returns the smallest rows by a comparator, sorted.
+     * Returns the rows with the smallest keys, sorted. A scan decodes only the key of a row that cannot be among them.
      *
-     * @param key what the comparator compares; null if that is not known
+     * @param key a pure function of a row
      */
-    static <T> PartitionAction<T, List<T>> smallest(
-            int most, SerializableComparator<? super T> order, SmallestRows.@Nullable Key<T, ?> key) {
+    @SuppressWarnings("unchecked") // the scan passes the function's own results back
+    static <T, K> PartitionAction<T, List<T>> smallest(
+            int most, SerializableFunction<? super T, ? extends K> key, SerializableComparator<? super K> order) {
         DriverHeap driver = DriverHeap.current();
         return PartitionAction.ofAnyPartitions((rows, context) -> {
-            SmallestRows<T> heap =
-                    new SmallestRows<>(most, order, new ResultBudget("the result of one partition", driver.bytes()));
-            rows.forEachRemaining(key == null ? heap : heap.filteredBy(key));
+            ResultBudget budget = new ResultBudget("the result of one partition", driver.bytes());
+            TopHeap<K, T> heap = new TopHeap<>(most, order);
+            Sink<T> sink = row -> {
+                if (most > 0 && heap.admits(key.apply(row))) {
+                    if (!heap.isFull()) {
+                        budget.allocate(HEAP_ENTRY_BYTES + Math.max(0, ObjectSizes.flat(row)));
+                    }
+                    T copy = ValueCopier.retained(row);
+                    heap.add(key.apply(copy), copy);
+                }
+                return true;
+            };
+            DynamicFilter bound = new DynamicFilter(Projections.untyped(key), found -> heap.admits((K) found));
+            rows.forEachRemaining(key instanceof SameValue ? sink : RowWiseSink.ignoring(sink, bound));
             ResultWriter<T> smallest = new ResultWriter<>(context.codecs(), driver);
             heap.sorted().forEach(smallest::add);
             return smallest.finish();

@@ -17,11 +17,13 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowOffsets;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.optimizer.SamplePlacement;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
@@ -39,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The actions of a dataset. Each method runs a job and waits for it, unless it states otherwise. Interrupting the
@@ -267,9 +268,9 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
         if (Purity.isPure(field)) {
             SerializableComparator<T> order = SerializableComparator.<T, C>comparing(field);
             SerializableComparator<C> ofKeys = SerializableComparator.<C, C>comparing(key -> key);
-            return isReversed
-                    ? smallest(site, rows, order.reversed(), new SmallestRows.Key<>(field, ofKeys.reversed()))
-                    : smallest(site, rows, order, new SmallestRows.Key<>(field, ofKeys));
+            PartitionAction<T, List<T>> action =
+                    Actions.<T, C>smallest(rows, field, isReversed ? ofKeys.reversed() : ofKeys);
+            return smallest(site, rows, isReversed ? order.reversed() : order, action);
         }
         SerializableComparator<Pair<C, T>> order = DecoratedRows.byField();
         List<T> found = new ArrayList<>();
@@ -285,13 +286,14 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
     }
 
     private List<T> smallest(CallSite site, int rows, SerializableComparator<? super T> order) {
-        return smallest(site, rows, order, null);
+        return smallest(
+                site, rows, order, Actions.<T, T>smallest(rows, Projections.untyped(SameValue.function()), order));
     }
 
     private List<T> smallest(
-            CallSite site, int rows, SerializableComparator<? super T> order, SmallestRows.@Nullable Key<T, ?> key) {
+            CallSite site, int rows, SerializableComparator<? super T> order, PartitionAction<T, List<T>> ofPartition) {
         requireNotNegative(site, rows);
-        List<T> sorted = answersOf(site, Actions.<T>smallest(rows, order, key));
+        List<T> sorted = answersOf(site, ofPartition);
         DriverFunctions.sort(site, sorted, order);
         return new ArrayList<>(sorted.subList(0, Math.min(rows, sorted.size())));
     }

@@ -4,11 +4,11 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.RowDraws;
 import io.evenkeel.internal.exec.operator.RowOffsets;
+import io.evenkeel.internal.exec.operator.TopHeap;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
@@ -33,17 +33,13 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
 
     @Override
     public Records<Pair<Double, T>> open(Records<T> input, RowDraws draws) throws Exception {
-        PriorityQueue<Pair<Double, T>> first =
-                new PriorityQueue<>(Comparator.comparing(Pair<Double, T>::key).reversed());
+        TopHeap<Double, Pair<Double, T>> first = new TopHeap<>(rows, Comparator.<Double>naturalOrder());
         input.forEachRemaining(row -> {
             double number = draws.next(seed);
             double time = interval(number);
             SplittableRandom later = null;
-            while (first.size() < rows || (rows > 0 && time < first.element().key())) {
-                if (first.size() == rows) {
-                    first.remove();
-                }
-                first.add(new Pair<>(time, ValueCopier.retained(row)));
+            while (first.admits(time)) {
+                first.add(time, new Pair<>(time, ValueCopier.retained(row)));
                 if (!withReplacement) {
                     break;
                 }
@@ -52,7 +48,7 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
             }
             return true;
         });
-        return new IteratorRecords<>(first.iterator(), input::close);
+        return new IteratorRecords<>(first.sorted().iterator(), input::close);
     }
 
     /** Returns an exponentially distributed interval between arrivals, with mean 1. */

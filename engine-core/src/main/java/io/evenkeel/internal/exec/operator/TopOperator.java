@@ -44,9 +44,9 @@ public record TopOperator(int count, Comparator<Object> order)
     @Override
     public Records<Pair<Object, Object>> open(Records<Pair<Object, Object>> input, TaskContext context)
             throws Exception {
-        TopRows best = new TopRows(count, order);
+        TopHeap<Object, Pair<Object, Object>> best = new TopHeap<>(count, order);
         if (count > 0) {
-            input.forEachRemaining(best);
+            input.forEachRemaining(new TopRows(best));
         }
         return new IteratorRecords<>(best.sorted().iterator(), input::close);
     }

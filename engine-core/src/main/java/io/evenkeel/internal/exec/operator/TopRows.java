@@ -7,40 +7,27 @@ import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
-import java.util.Comparator;
-import java.util.List;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heap of a {@link TopOperator}. Of a batch it creates only the keys, and the few rows that enter the heap (late
+ * Fills the heap of a {@link TopOperator}. Of a batch it creates only the keys, and the few rows that enter the heap (late
  * materialisation). Its bound lets a scan decode the other columns only for those rows. Confined to the task's thread.
  */
 @SuppressWarnings("NullAway") // keys may be null
 final class TopRows implements ColumnSink {
 
-    private record Entry(Pair<Object, Object> pair, long position) {}
-
-    private final int count;
-    private final Comparator<Object> order;
-    private final Comparator<Entry> ranking;
-    private final PriorityQueue<Entry> best;
-    private long entered;
+    private final TopHeap<Object, Pair<Object, Object>> best;
 
     private @Nullable ColumnRows planned;
     private @Nullable PairProjection projection;
 
-    TopRows(int count, Comparator<Object> order) {
-        this.count = count;
-        this.order = order;
-        this.ranking =
-                Comparator.comparing((Entry entry) -> entry.pair().key(), order).thenComparingLong(Entry::position);
-        this.best = new PriorityQueue<>(ranking.reversed());
+    TopRows(TopHeap<Object, Pair<Object, Object>> best) {
+        this.best = best;
     }
 
     @Override
     public boolean accept(Object pair) {
-        if (enters(DetachedRows.detach(((Pair<?, ?>) pair).key()))) {
+        if (best.admits(DetachedRows.detach(((Pair<?, ?>) pair).key()))) {
             add(pair);
         }
         return true;
@@ -66,13 +53,13 @@ final class TopRows implements ColumnSink {
 
     @Override
     public DynamicFilter dynamicFilter() {
-        return DynamicFilter.ofPairs(this::enters);
+        return DynamicFilter.ofPairs(best::admits);
     }
 
     private void offer(ColumnRows rows, PairProjection columns, int position) throws Exception {
         try {
             Object key = columns.key().make(rows, position);
-            if (enters(key)) {
+            if (best.admits(key)) {
                 add(new Pair<>(key, columns.value().make(rows, position)));
             }
         } catch (Exception e) {
@@ -80,21 +67,9 @@ final class TopRows implements ColumnSink {
         }
     }
 
-    private boolean enters(Object candidate) {
-        return best.size() < count
-                || order.compare(candidate, best.element().pair().key()) < 0;
-    }
-
     @SuppressWarnings("unchecked") // the rows are pairs
     private void add(Object pair) {
-        if (best.size() == count) {
-            best.remove();
-        }
-        best.add(new Entry(ValueCopier.retained((Pair<Object, Object>) pair), entered++));
-    }
-
-    /** Returns the best pairs in their order. */
-    List<Pair<Object, Object>> sorted() {
-        return best.stream().sorted(ranking).map(Entry::pair).toList();
+        Pair<Object, Object> copy = ValueCopier.retained((Pair<Object, Object>) pair);
+        best.add(copy.key(), copy);
     }
 }

@@ -1,0 +1,53 @@
+package io.evenkeel.internal.exec.operator;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * The rows with the smallest keys so far. Of equal keys the earlier ones stay. Keys and rows may be null, and are not
+ * copied. Confined to one thread.
+ */
+public final class TopHeap<K, T> {
+
+    private record Entry<K, T>(K key, T row, long position) {}
+
+    private final int count;
+    private final Comparator<? super K> order;
+    private final PriorityQueue<Entry<K, T>> best = new PriorityQueue<>((left, right) -> compare(right, left));
+    private long added;
+
+    /** Creates a heap for at most {@code count} rows. */
+    public TopHeap(int count, Comparator<? super K> order) {
+        this.count = count;
+        this.order = order;
+    }
+
+    private int compare(Entry<K, T> left, Entry<K, T> right) {
+        int sign = order.compare(left.key(), right.key());
+        return sign != 0 ? sign : Long.compare(left.position(), right.position());
+    }
+
+    /** Returns whether another row would replace one. */
+    public boolean isFull() {
+        return best.size() == count;
+    }
+
+    /** Returns whether a row with this key belongs in the heap. This only becomes stricter, so it is a dynamic filter. */
+    public boolean admits(K key) {
+        return !isFull() || (count > 0 && order.compare(key, best.element().key()) < 0);
+    }
+
+    /** Adds a row whose key is {@linkplain #admits admitted}. */
+    public void add(K key, T row) {
+        if (isFull()) {
+            best.remove();
+        }
+        best.add(new Entry<>(key, row, added++));
+    }
+
+    /** Returns the rows in the order of their keys. */
+    public List<T> sorted() {
+        return best.stream().sorted(this::compare).map(Entry::row).toList();
+    }
+}
