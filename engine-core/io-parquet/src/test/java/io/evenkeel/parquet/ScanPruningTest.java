@@ -95,6 +95,15 @@ class ScanPruningTest {
     }
 
     @Test
+    void explainSeesThroughAName() {
+        assertPruned(rows -> {
+            Dataset<Long> digits = rows.setName("wide").map(row -> (long) row.digit());
+            assertThat(digits.explain()).contains("reads digit\n");
+            assertThat(digits.reduce(Long::sum)).contains(SUM);
+        });
+    }
+
+    @Test
     void actionsReadWhatTheirFunctionsRead() {
         assertPruned(rows -> assertThat(rows.keyBy(Wide::digit).countByKey()).hasSize(10));
         Read read = read(session -> {

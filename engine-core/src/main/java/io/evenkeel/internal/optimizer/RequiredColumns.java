@@ -3,11 +3,6 @@ package io.evenkeel.internal.optimizer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
-import io.evenkeel.internal.exec.operator.FilterOperator;
-import io.evenkeel.internal.exec.operator.FlatMapOperator;
-import io.evenkeel.internal.exec.operator.LimitOperator;
-import io.evenkeel.internal.exec.operator.NameOperator;
-import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.TopOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -20,7 +15,6 @@ import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
@@ -93,10 +87,11 @@ final class RequiredColumns {
         List<Object> predicates = new ArrayList<>();
         PlanNode at = node;
         while (at instanceof PipeNode || at instanceof CacheNode) {
-            if (at instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
-                predicates.add(filter.predicate());
-            } else if (at instanceof PipeNode pipe && !passesRows(pipe.operator())) {
-                return Optional.empty();
+            if (at instanceof PipeNode pipe) {
+                if (!pipe.operator().forwardsRows()) {
+                    return Optional.empty();
+                }
+                pipe.operator().rowFunction().ifPresent(predicates::add);
             }
             at = at.inputs().get(0);
         }
@@ -146,7 +141,7 @@ final class RequiredColumns {
                 }
             } else {
                 PartsRead ofInputs = node instanceof PipeNode pipe
-                        ? readByOperator(pipe.operator(), ofNode)
+                        ? pipe.operator().partsRead(ofNode)
                         : node instanceof ExchangeNode exchange
                                 ? readByExchange(exchange, ofNode)
                                 : node instanceof UnionNode ? ofNode : PartsRead.ALL;
@@ -167,21 +162,6 @@ final class RequiredColumns {
 
     private void add(PlanNode node, PartsRead more) {
         read.merge(node, more, PartsRead::and);
-    }
-
-    private static PartsRead readByOperator(Operator<?, ?> operator, PartsRead ofRows) {
-        // The analysis cannot see through the iterator that pairs the key with each value.
-        return operator instanceof FlatMapOperator<?, ?> map
-                        && map.function() instanceof Projections.ToPairs<?, ?, ?> pairs
-                ? FunctionReads.of(pairs.key())
-                        .read(ofRows.key())
-                        .and(FunctionReads.of(pairs.values()).read(PartsRead.ofEach(ofRows.value())))
-                : operator.partsRead(ofRows);
-    }
-
-    /** Returns whether an operator passes on rows without reading them. */
-    private static boolean passesRows(Operator<?, ?> operator) {
-        return operator instanceof NameOperator || operator instanceof LimitOperator;
     }
 
     private static PartsRead readByExchange(ExchangeNode exchange, PartsRead ofValues) {

@@ -6,12 +6,6 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.DrawingOperator;
-import io.evenkeel.internal.exec.operator.FilterOperator;
-import io.evenkeel.internal.exec.operator.FunctionOperator;
-import io.evenkeel.internal.exec.operator.LimitOperator;
-import io.evenkeel.internal.exec.operator.PartitionOperator;
-import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -26,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes for {@code explain()} which columns each scan of records reads, and why if it reads all. Stateless. */
 final class ScanColumns {
@@ -71,16 +66,14 @@ final class ScanColumns {
                 && pipe.operator().isRowByRow()
                 && readers.stream().anyMatch(ScanColumns::samples)) {
             return readers; // a sample asks the scan for the position of each row, whatever operators are in between
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof PartitionOperator<?, ?> map) {
-            return List.of(new Reader(node, List.of(new SomeParts(FunctionReads.ofPartition(map.function())))));
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FunctionOperator<?, ?> map) {
-            return List.of(new Reader(node, List.of(map.function())));
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
-            List<Reader> all = new ArrayList<>(readers);
-            all.add(new Reader(node, List.of(filter.predicate())));
-            return readers.isEmpty() ? List.of(new Reader(node, List.of())) : all;
-        } else if (node instanceof PipeNode pipe && pipe.operator() instanceof LimitOperator && !readers.isEmpty()) {
-            return readers;
+        } else if (node instanceof PipeNode pipe) {
+            Optional<Reader> own = pipe.operator().rowFunction().map(function -> new Reader(node, List.of(function)));
+            boolean forwardsRows = pipe.operator().forwardsRows();
+            if (forwardsRows && !readers.isEmpty()) {
+                return Stream.concat(readers.stream(), own.stream()).toList();
+            } else if (!forwardsRows && own.isPresent()) {
+                return List.of(own.get());
+            }
         }
         return List.of(new Reader(node, List.of()));
     }

@@ -7,6 +7,9 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.exec.operator.FlatMapOperator;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.RepeatedFunction;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Groups;
@@ -133,7 +136,14 @@ public final class Projections {
     /** Key and each of many values of a row as pairs. */
     public record ToPairs<T, K, V>(
             SerializableFunction<? super T, K> key, SerializableFunction<? super T, ? extends Iterable<V>> values)
-            implements SerializableFunction<T, Iterable<Pair<K, V>>> {
+            implements SerializableFunction<T, Iterable<Pair<K, V>>>, FlatMapOperator.DeclaredReads {
+        @Override
+        public PartsRead partsRead(PartsRead ofOutput) {
+            return FunctionReads.of(key)
+                    .read(ofOutput.key())
+                    .and(FunctionReads.of(values).read(PartsRead.ofEach(ofOutput.value())));
+        }
+
         @Override
         public Iterable<Pair<K, V>> apply(T row) throws Exception {
             K keyOfRow = key.apply(row);

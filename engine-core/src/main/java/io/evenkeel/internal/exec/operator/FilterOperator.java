@@ -9,6 +9,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Emits the rows that satisfy a predicate. */
 public record FilterOperator<T>(SerializablePredicate<? super T> predicate) implements Operator<T, T> {
@@ -25,6 +26,16 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
 
     @Override
     public boolean isRowByRow() {
+        return true;
+    }
+
+    @Override
+    public Optional<Object> rowFunction() {
+        return Optional.of(predicate);
+    }
+
+    @Override
+    public boolean forwardsRows() {
         return true;
     }
 

@@ -19,9 +19,23 @@ import org.jspecify.annotations.Nullable;
 public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends Iterable<? extends O>> function)
         implements FunctionOperator<I, O> {
 
+    /** A built-in function that declares what it reads, because the analysis cannot see through its iterator. */
+    public interface DeclaredReads {
+
+        /** Returns the parts of a row that are needed if the given parts of the rows made from it are. */
+        PartsRead partsRead(PartsRead ofOutput);
+    }
+
     @Override
     public String name() {
         return "flatMap";
+    }
+
+    @Override
+    public PartsRead partsRead(PartsRead ofOutput) {
+        return function instanceof DeclaredReads declared
+                ? declared.partsRead(ofOutput)
+                : FunctionOperator.super.partsRead(ofOutput);
     }
 
     @Override

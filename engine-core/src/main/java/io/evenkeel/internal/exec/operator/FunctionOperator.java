@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
+import java.util.Optional;
 
 /** An operator whose output is the result of one user function for each row, and which reads rows in no other way. */
 public interface FunctionOperator<I, O> extends Operator<I, O> {
@@ -16,6 +17,11 @@ public interface FunctionOperator<I, O> extends Operator<I, O> {
     @Override
     default boolean isRowByRow() {
         return true;
+    }
+
+    @Override
+    default Optional<Object> rowFunction() {
+        return Optional.of(function());
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.internal.exec.project.RowWiseSink;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -31,8 +30,8 @@ public record LimitOperator<T>(long count, boolean isFinal) implements Operator<
     }
 
     @Override
-    public PartsRead partsRead(PartsRead ofOutput) {
-        return ofOutput;
+    public boolean forwardsRows() {
+        return true;
     }
 
     @Override

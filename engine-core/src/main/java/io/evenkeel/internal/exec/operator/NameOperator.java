@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.operator;
 
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 
@@ -23,8 +22,8 @@ public record NameOperator<T>(String name) implements Operator<T, T> {
     }
 
     @Override
-    public PartsRead partsRead(PartsRead ofOutput) {
-        return ofOutput;
+    public boolean forwardsRows() {
+        return true;
     }
 
     @Override

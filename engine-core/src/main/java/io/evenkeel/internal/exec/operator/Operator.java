@@ -4,6 +4,7 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
+import java.util.Optional;
 
 /**
  * A narrow operator: rows of one partition in, rows of one partition out. Immutable; one instance is opened by every
@@ -62,9 +63,19 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Returns the function through which it reads its input rows, if it reads them in no other way. */
+    default Optional<Object> rowFunction() {
+        return Optional.empty();
+    }
+
+    /** Returns whether it passes on some input rows unchanged, and reads them at most through its {@link #rowFunction}. */
+    default boolean forwardsRows() {
+        return false;
+    }
+
     /** Returns the parts of its input rows that are needed if the given parts of its output rows are. */
     default PartsRead partsRead(PartsRead ofOutput) {
-        return PartsRead.ALL;
+        return forwardsRows() ? ofOutput : PartsRead.ALL;
     }
 
     /** Opens the operator on its input; closing the result closes the input. */
