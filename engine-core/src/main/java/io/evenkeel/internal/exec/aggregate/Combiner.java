@@ -40,6 +40,16 @@ public sealed interface Combiner<V, C> extends Serializable
         return false;
     }
 
+    /** Returns whether the result is known to be the same for every order of the values, without differences in rounding. */
+    default boolean isExactlyCommutative() {
+        return false;
+    }
+
+    /** Returns whether a state is known to stay small however many values it has. */
+    default boolean hasSmallState() {
+        return false;
+    }
+
     /** Returns a description for plans. */
     String describe();
 }

@@ -49,6 +49,16 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
     }
 
     @Override
+    public boolean isExactlyCommutative() {
+        return true;
+    }
+
+    @Override
+    public boolean hasSmallState() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "decimal sum";
     }

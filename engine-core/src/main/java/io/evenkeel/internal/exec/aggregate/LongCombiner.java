@@ -51,6 +51,16 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
     }
 
     @Override
+    public boolean isExactlyCommutative() {
+        return true;
+    }
+
+    @Override
+    public boolean hasSmallState() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return kind.name().toLowerCase(Locale.ROOT) + " of longs";
     }

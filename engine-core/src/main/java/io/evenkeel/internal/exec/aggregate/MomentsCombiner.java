@@ -51,6 +51,11 @@ public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<?
     }
 
     @Override
+    public boolean hasSmallState() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "moments of numbers";
     }

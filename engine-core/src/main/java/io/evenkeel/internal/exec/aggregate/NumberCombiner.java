@@ -111,6 +111,16 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     }
 
     @Override
+    public boolean isExactlyCommutative() {
+        return kind == Kind.LONG_SUM;
+    }
+
+    @Override
+    public boolean hasSmallState() {
+        return kind == Kind.LONG_SUM;
+    }
+
+    @Override
     public String describe() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -4,10 +4,6 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
-import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
-import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
-import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import java.io.Serializable;
@@ -140,14 +136,7 @@ public sealed interface WindowCall extends Serializable {
          */
         @Override
         public boolean dependsOnOrderOfPeers() {
-            return !isOfWholePartition() && (countsRows() || !isExactlyCommutative());
-        }
-
-        private boolean isExactlyCommutative() {
-            Combiner<?, ?> function = combiner;
-            return function instanceof LongCombiner
-                    || function instanceof DecimalCombiner
-                    || (function instanceof NumberCombiner numbers && numbers.kind() == NumberCombiner.Kind.LONG_SUM);
+            return !isOfWholePartition() && (countsRows() || !combiner.isExactlyCommutative());
         }
 
         @Override
@@ -169,11 +158,9 @@ public sealed interface WindowCall extends Serializable {
             } else if (start instanceof FrameBound.Position first && end instanceof FrameBound.Position last) {
                 return rows - 1 <= (double) last.offset() - first.offset();
             }
-            Combiner<?, ?> function = combiner;
             return start instanceof FrameBound.Unbounded
                     || end instanceof FrameBound.Unbounded
-                    || function instanceof MomentsCombiner
-                    || isExactlyCommutative();
+                    || combiner.hasSmallState();
         }
 
         /** Returns whether a task needs the value of every row before or after its own. */
