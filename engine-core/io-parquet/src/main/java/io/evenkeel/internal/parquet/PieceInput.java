@@ -1,9 +1,9 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.compression.BulkInputStream;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.storage.store.RangedFile;
 import java.io.IOException;
-import java.io.InputStream;
 import org.apache.parquet.io.DelegatingSeekableInputStream;
 import org.apache.parquet.io.InputFile;
 import org.apache.parquet.io.SeekableInputStream;
@@ -36,19 +36,13 @@ final class PieceInput implements InputFile {
     }
 
     /** Reads the file from a position. */
-    private final class CountedStream extends InputStream {
+    private final class CountedStream extends BulkInputStream {
 
         private final RangedFile file;
         private long position;
 
         CountedStream(RangedFile file) {
             this.file = file;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
         }
 
         @Override

@@ -81,15 +81,9 @@ final class CompressedFile implements Closeable {
 
     /** Returns a range as a stream. */
     InputStream stream(long from, long to) {
-        return new InputStream() {
+        return new BulkInputStream() {
 
             private long position = from;
-
-            @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-            }
 
             @Override
             public int read(byte[] target, int offset, int length) throws IOException {

@@ -82,7 +82,7 @@ final class DecompressedFeed implements ByteFeed {
     }
 
     /** The compressed bytes as a stream that records the failures of its file. */
-    private static final class PackedBytes extends InputStream {
+    private static final class PackedBytes extends BulkInputStream {
 
         private final ByteFeed feed;
         private @Nullable IOException failure;
@@ -90,12 +90,6 @@ final class DecompressedFeed implements ByteFeed {
 
         PackedBytes(ByteFeed feed) {
             this.feed = feed;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
         }
 
         @Override

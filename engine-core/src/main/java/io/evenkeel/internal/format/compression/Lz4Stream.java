@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The decompressed bytes of concatenated LZ4 frames: with linked or independent blocks, legacy, or skippable. Confined
  * to the task's thread; closes the compressed input.
  */
-final class Lz4Stream extends InputStream {
+final class Lz4Stream extends BulkInputStream {
 
     static final int MAGIC = 0x184D2204;
     static final int LEGACY = 0x184C2102;
@@ -61,12 +61,6 @@ final class Lz4Stream extends InputStream {
     /** Returns a four-byte little-endian number. */
     private static int number(byte[] bytes, int at) {
         return (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16 | bytes[at + 3] << 24;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override
@@ -134,19 +128,13 @@ final class Lz4Stream extends InputStream {
     }
 
     /** Blocks prefixed with their compressed lengths, up to the end of the file or another frame. */
-    private static final class LegacyFrame extends InputStream {
+    private static final class LegacyFrame extends BulkInputStream {
 
         private final InputStream packed;
         private InputStream block = new ByteArrayInputStream(new byte[0]);
 
         LegacyFrame(InputStream packed) {
             this.packed = packed;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
         }
 
         @Override
