@@ -3,12 +3,14 @@ package io.evenkeel.internal.parquet;
 import io.evenkeel.internal.format.text.Values;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.List;
 import java.util.Optional;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
-import org.apache.parquet.internal.column.columnindex.ColumnIndex;
 import org.apache.parquet.io.api.Binary;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.GeographyLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.GeometryLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.IntervalLogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
@@ -23,8 +25,21 @@ final class ColumnBounds {
 
     private ColumnBounds() {}
 
+    /**
+     * Returns whether the bounds of a column are in the order of its values. Some types have no order, and Arrow before
+     * version 4 compared binary decimals wrongly (PARQUET-1655).
+     */
+    static boolean areOrdered(PrimitiveType column, String createdBy) {
+        LogicalTypeAnnotation type = column.getLogicalTypeAnnotation();
+        return !(column.getPrimitiveTypeName() == PrimitiveTypeName.INT96
+                || type instanceof IntervalLogicalTypeAnnotation
+                || type instanceof GeometryLogicalTypeAnnotation
+                || type instanceof GeographyLogicalTypeAnnotation
+                || (type instanceof DecimalLogicalTypeAnnotation && createdBy.startsWith("parquet-cpp version")));
+    }
+
     /** Returns the value range of a column chunk. */
-    static Values of(ColumnChunkMetaData chunk) {
+    static Values of(ColumnChunkMetaData chunk, String createdBy) {
         PrimitiveType column = chunk.getPrimitiveType();
         boolean isOptional = !column.isRepetition(Type.Repetition.REQUIRED);
         Statistics<?> statistics = chunk.getStatistics();
@@ -32,26 +47,12 @@ final class ColumnBounds {
             return new Values.Range(null, null, isOptional, true);
         }
         long nulls = statistics.isNumNullsSet() ? statistics.getNumNulls() : -1;
-        boolean hasBounds = statistics.hasNonNullValue();
+        boolean hasBounds = statistics.hasNonNullValue() && areOrdered(column, createdBy);
         return new Values.Range(
                 hasBounds ? value(column, statistics.genericGetMin()) : null,
                 hasBounds ? value(column, statistics.genericGetMax()) : null,
                 isOptional && nulls != 0,
                 nulls < 0 || nulls < chunk.getValueCount());
-    }
-
-    /** Returns the value range of a page. */
-    static Values of(PrimitiveType column, ColumnIndex index, int page) {
-        if (index.getNullPages().get(page)) {
-            return Values.NONE;
-        }
-        List<Long> nulls = index.getNullCounts();
-        boolean hasNoNull = nulls != null && page < nulls.size() && nulls.get(page) == 0;
-        return new Values.Range(
-                value(column, physical(column, index.getMinValues().get(page))),
-                value(column, physical(column, index.getMaxValues().get(page))),
-                !column.isRepetition(Type.Repetition.REQUIRED) && !hasNoNull,
-                true);
     }
 
     static Object physical(PrimitiveType column, ByteBuffer bytes) {
@@ -66,13 +67,8 @@ final class ColumnBounds {
         };
     }
 
-    /** Decodes a bound. Returns null if it is unreadable, such as a string truncated mid-character, or has no order. */
+    /** Decodes a bound. Returns null if it is unreadable, such as a string truncated mid-character. */
     private static @Nullable Object value(PrimitiveType column, Object physical) {
-        boolean hasNoOrder = column.getPrimitiveTypeName() == PrimitiveTypeName.INT96
-                || column.getLogicalTypeAnnotation() instanceof IntervalLogicalTypeAnnotation;
-        if (hasNoOrder) {
-            return null;
-        }
         Optional<Decoding> decoding = Decodings.natural(column).flatMap(type -> Decodings.of(type, column));
         try {
             return decoding.map(known -> Decoding.value(known, physical)).orElse(null);

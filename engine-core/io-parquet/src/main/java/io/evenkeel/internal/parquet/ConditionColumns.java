@@ -3,9 +3,6 @@ package io.evenkeel.internal.parquet;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.ScanLayout;
-import io.evenkeel.internal.format.scan.ValueRange;
-import io.evenkeel.internal.format.text.Outcomes;
-import io.evenkeel.internal.format.text.Values;
 import io.evenkeel.internal.format.text.VectorizedConditions;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.ColumnType;
@@ -16,8 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.schema.PrimitiveType;
@@ -32,18 +27,14 @@ final class ConditionColumns {
     static final int MAX_COLUMNS = 128;
 
     private final FileCondition condition;
-    private final boolean hasUsableStatistics;
     private final ScanBatch batch;
 
-    /** The readers and the names of the columns of the batch. */
+    /** The readers of the columns of the batch. */
     private final Map<ComponentWriter, ColumnNode> readers = new LinkedHashMap<>();
-
-    private final Map<String, ComponentWriter> writers = new HashMap<>();
 
     /** @param owner the batch of the rows, whose memory account it shares */
     ConditionColumns(FileCondition condition, Footer footer, ScanBatch owner) {
         this.condition = condition;
-        this.hasUsableStatistics = footer.metadata().hasUsableStatistics(footer.columns(), condition.columns());
         List<ScalarReading> readings = new ArrayList<>();
         // A schema needs a column, and may not allow the names that a file has.
         List<Schema.Column> columns = new ArrayList<>(List.of(new Schema.Column("unused", ColumnType.STRING)));
@@ -63,7 +54,6 @@ final class ConditionColumns {
             ScalarReading reading = readings.get(i - 1);
             readers.put(
                     batch.column(i), new ColumnNode(reading, rows.properties().get(i)));
-            writers.put(reading.place(), batch.column(i));
             layouts.put(reading.place(), batch.layout().properties().get(i));
         }
         batch.select(VectorizedConditions.of(condition.condition(), layouts, condition::known));
@@ -76,23 +66,7 @@ final class ConditionColumns {
 
     /** Returns whether the statistics allow rows of the current row group to match, by the first row of each range. */
     NavigableMap<Long, Boolean> admitted(int group, ScanStatistics statistics) {
-        return hasUsableStatistics && !readers.isEmpty()
-                ? statistics.admitted(group, this::admits, readers)
-                : new TreeMap<>(Map.of(0L, true));
-    }
-
-    private boolean admits(Map<ComponentWriter, ValueRange> ranges) {
-        return Outcomes.canBeTrue(condition.condition(), name -> {
-            ComponentWriter column = writers.get(name);
-            if (column == null) {
-                return condition.known(name);
-            }
-            ValueRange range = Objects.requireNonNull(ranges.get(column));
-            // Raw bytes may be of a type without an order, such as INTERVAL.
-            return range.min() instanceof byte[] || range.max() instanceof byte[]
-                    ? new Values.Range(null, null, range.mayBeNull(), range.mayBePresent())
-                    : new Values.Range(range.min(), range.max(), range.mayBeNull(), range.mayBePresent());
-        });
+        return statistics.admitted(group, condition);
     }
 
     /**

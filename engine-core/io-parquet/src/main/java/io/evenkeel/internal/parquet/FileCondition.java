@@ -13,6 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
@@ -91,6 +94,26 @@ record FileCondition(ConditionNode condition, List<String> columns, Map<String, 
                         ValueOrder.comparable(compared.value(), type, compared.column()));
             }
             return leaf;
+        });
+    }
+
+    /** Returns the chunks of the predicate's columns in a row group, by name. */
+    Map<String, ColumnChunkMetaData> chunks(BlockMetaData group) {
+        Map<String, ColumnChunkMetaData> chunks = new HashMap<>();
+        for (ColumnChunkMetaData chunk : group.getColumns()) {
+            String[] path = chunk.getPath().toArray();
+            if (path.length == 1 && columns.contains(path[0])) {
+                chunks.put(path[0], chunk);
+            }
+        }
+        return chunks;
+    }
+
+    /** Returns whether a row may match, given statistics for the columns that are stored in the file. */
+    <S> boolean admits(Map<String, S> statistics, Function<S, Values> values) {
+        return Outcomes.canBeTrue(condition, name -> {
+            S stored = statistics.get(name);
+            return stored == null ? known(name) : values.apply(stored);
         });
     }
 

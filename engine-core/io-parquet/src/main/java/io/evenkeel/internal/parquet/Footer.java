@@ -4,7 +4,6 @@ import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.PathColumn;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -79,17 +78,7 @@ public record Footer(
 
     static Footer withBounds(FilePiece file) {
         try (OpenFile open = OpenFile.open(file)) {
-            return new Footer(
-                    file,
-                    open.columns(),
-                    List.copyOf(open.rowGroups()),
-                    open.rowGroups().stream()
-                            .flatMap(group -> group.getColumns().stream())
-                            .filter(chunk -> !chunk.isEncrypted()
-                                    && chunk.getStatistics().getNumNulls() == 0)
-                            .collect(Collectors.toUnmodifiableSet()),
-                    Objects.requireNonNullElse(open.createdBy(), ""),
-                    open.metadata());
+            return open.footer();
         } catch (IOException e) {
             throw OpenFile.failed(file, "it could not be closed", e);
         }

@@ -93,7 +93,7 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
         try {
             FileCondition condition = rows.conditionFor(file.columns(), file.path());
             return !file.metadata().hasUsableStatistics(file.columns(), condition.columns())
-                    || StatisticsPruning.hasAny(condition, group);
+                    || condition.admits(condition.chunks(group), chunk -> ColumnBounds.of(chunk, file.createdBy()));
         } catch (BadValueException e) {
             throw OpenFile.failed(file.file(), "the predicate", e);
         }

@@ -11,6 +11,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.conf.PlainParquetConfiguration;
@@ -18,9 +20,7 @@ import org.apache.parquet.crypto.ParquetCryptoRuntimeException;
 import org.apache.parquet.filter2.columnindex.RowRanges;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
-import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
-import org.apache.parquet.internal.column.columnindex.ColumnIndex;
-import org.apache.parquet.internal.column.columnindex.OffsetIndex;
+import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +30,13 @@ final class OpenFile implements Closeable {
 
     private final FilePiece piece;
     private final PieceInput input;
+    private final SeekableInputStream stream;
     private final ParquetFileReader reader;
 
-    private OpenFile(FilePiece piece, PieceInput input, ParquetFileReader reader) {
+    private OpenFile(FilePiece piece, PieceInput input, SeekableInputStream stream, ParquetFileReader reader) {
         this.piece = piece;
         this.input = input;
+        this.stream = stream;
         this.reader = reader;
     }
 
@@ -52,7 +54,8 @@ final class OpenFile implements Closeable {
                 .withUseHadoopVectoredIo(false)
                 .build();
         try {
-            return new OpenFile(piece, input, ParquetFileReader.open(input, options));
+            SeekableInputStream stream = input.newStream(); // the reader closes it, also if it fails to open
+            return new OpenFile(piece, input, stream, ParquetFileReader.open(input, options, stream));
         } catch (IOException | RuntimeException e) {
             throw cause(piece, e);
         }
@@ -86,6 +89,25 @@ final class OpenFile implements Closeable {
         return reader.getRowGroups();
     }
 
+    Footer footer() {
+        return new Footer(
+                piece,
+                columns(),
+                List.copyOf(rowGroups()),
+                rowGroups().stream()
+                        .flatMap(group -> group.getColumns().stream())
+                        .filter(chunk ->
+                                !chunk.isEncrypted() && chunk.getStatistics().getNumNulls() == 0)
+                        .collect(Collectors.toUnmodifiableSet()),
+                Objects.requireNonNullElse(createdBy(), ""),
+                metadata());
+    }
+
+    /** Returns statistics that can be read while the file is open. They and the library seek before every read. */
+    ScanStatistics statistics() {
+        return new ScanStatistics(footer(), stream);
+    }
+
     /** Returns the number of bytes read since the last call. */
     long takeBytesRead() {
         return input.takeBytesRead();
@@ -110,26 +132,6 @@ final class OpenFile implements Closeable {
             return reader.readFilteredRowGroup(index, rows);
         } catch (IOException | RuntimeException e) {
             throw failed(piece, "row group " + index, e);
-        }
-    }
-
-    /** Returns the page statistics of a column chunk, or null if the file has none. */
-    @Nullable
-    ColumnIndex columnIndex(ColumnChunkMetaData chunk) {
-        try {
-            return reader.readColumnIndex(chunk);
-        } catch (IOException | RuntimeException e) {
-            throw failed(piece, "the index of column " + chunk.getPath().toDotString(), e);
-        }
-    }
-
-    /** Returns the page locations of a column chunk, or null if the file has none. */
-    @Nullable
-    OffsetIndex offsetIndex(ColumnChunkMetaData chunk) {
-        try {
-            return reader.readOffsetIndex(chunk);
-        } catch (IOException | RuntimeException e) {
-            throw failed(piece, "the index of column " + chunk.getPath().toDotString(), e);
         }
     }
 

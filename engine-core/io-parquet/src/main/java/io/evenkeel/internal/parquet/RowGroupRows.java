@@ -3,6 +3,7 @@ package io.evenkeel.internal.parquet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.Closing;
 import java.io.IOException;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.PrimitiveIterator;
 import org.apache.parquet.column.page.PageReadStore;
@@ -27,6 +28,7 @@ final class RowGroupRows implements RowCursor {
     private final DeletedRowGate gate = new DeletedRowGate();
     private final GroupType projection;
     private final @Nullable FileCondition condition;
+    private final @Nullable ScanStatistics statistics;
     private @Nullable Object made;
     private @Nullable RecordReader<Object> reader;
     private int group;
@@ -49,9 +51,8 @@ final class RowGroupRows implements RowCursor {
         this.part = part;
         this.file = file;
         this.group = part.first() - 1;
-        this.condition = condition != null && file.metadata().hasUsableStatistics(file.columns(), condition.columns())
-                ? condition
-                : null;
+        this.condition = condition;
+        this.statistics = condition == null ? null : file.statistics();
         this.projection = reading.projection();
         MessageType read = new MessageType("row", projection.getFields());
         this.columns = new ColumnIOFactory(file.createdBy()).getColumnIO(read, file.columns());
@@ -143,14 +144,32 @@ final class RowGroupRows implements RowCursor {
                 .mapToLong(BlockMetaData::getRowCount)
                 .sum();
         done = 0;
-        RowRanges wanted = condition == null || block.getRowCount() == 0
-                ? null
-                : StatisticsPruning.of(file, group, condition, projection).orElse(null);
+        RowRanges wanted = admittedRows(block);
         left = wanted == null ? block.getRowCount() : wanted.rowCount();
         places = wanted == null ? null : wanted.iterator();
         if (left > 0) {
             reader = open(wanted == null ? file.rowGroup(group) : file.rowGroup(group, wanted));
         }
+    }
+
+    /** Returns the rows of the current row group that the statistics admit, or null if all must be read. */
+    private @Nullable RowRanges admittedRows(BlockMetaData block) {
+        boolean canSkipPages = block.getColumns().stream()
+                .filter(chunk -> projection.containsField(chunk.getPath().toArray()[0]))
+                .allMatch(chunk -> chunk.getOffsetIndexReference() != null);
+        if (condition == null || statistics == null || block.getRowCount() == 0 || !canSkipPages) {
+            return null;
+        }
+        NavigableMap<Long, Boolean> admitted =
+                statistics.admitted(group, condition).subMap(0L, true, block.getRowCount(), false);
+        RowRanges.Builder rows = RowRanges.builder();
+        admitted.forEach((first, isAdmitted) -> {
+            if (isAdmitted) {
+                rows.addSelectedRange(
+                        first, Objects.requireNonNullElse(admitted.higherKey(first), block.getRowCount()) - 1);
+            }
+        });
+        return admitted.containsValue(false) ? rows.build() : null;
     }
 
     /** Creates the record reader, which immediately reads the first pages. */

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.ValueRange;
 import io.evenkeel.internal.format.scan.WordParser;
+import io.evenkeel.internal.format.text.Values;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -13,10 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.io.SeekableInputStream;
-import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
-import org.apache.parquet.schema.PrimitiveType;
-import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +30,7 @@ final class ScanStatistics {
     private static final int COLUMN_ORDERS = 7;
     private static final int CHUNKS = 1;
     private static final int TYPE_ORDER = 1;
+    private static final int IEEE_754_TOTAL_ORDER = 2;
     private static final int DETAILS = 3;
     private static final int OFFSET_INDEX = 4;
     private static final int COLUMN_INDEX = 6;
@@ -51,6 +51,13 @@ final class ScanStatistics {
     private static final int MAX_VALUES = 3;
     private static final int NULL_COUNTS = 5;
 
+    /**
+     * A column chunk that a filter tests.
+     *
+     * @param logical the type as whose words its values are decoded, if they are
+     */
+    private record Tested(ColumnChunkMetaData chunk, ScalarReading reading, Optional<LogicalType> logical) {}
+
     private final Footer footer;
     private final SeekableInputStream file;
     private @Nullable ThriftStruct metadata;
@@ -60,17 +67,53 @@ final class ScanStatistics {
         this.file = file;
     }
 
+    /** Returns whether rows may match a predicate, by the index of the first row of each range. The first starts at 0. */
+    NavigableMap<Long, Boolean> admitted(int group, FileCondition condition) {
+        if (condition.columns().isEmpty()
+                || !footer.metadata().hasUsableStatistics(footer.columns(), condition.columns())) {
+            return new TreeMap<>(Map.of(0L, true));
+        }
+        Map<String, Tested> tested = new HashMap<>();
+        condition.chunks(footer.rowGroups().get(group)).forEach((name, chunk) -> {
+            ScalarReading reading =
+                    ScalarReading.ofAny(footer.columns().getType(name).asPrimitiveType(), name);
+            tested.put(name, new Tested(chunk, reading, Optional.empty()));
+        });
+        return admitted(group, ranges -> condition.admits(ranges, ScanStatistics::values), tested, new HashMap<>());
+    }
+
+    private static Values values(ValueRange range) {
+        return new Values.Range(range.min(), range.max(), range.mayBeNull(), range.mayBePresent());
+    }
+
     /**
-     * Returns whether rows may pass, by the index of the first row of each range. The first range starts at 0.
+     * Returns the same for a filter of components.
      *
      * @param filter returns false if no row with values in these ranges passes
-     * @param tested the single values and constants that the filter tests, in the current row group
+     * @param columns the single values and constants that the filter tests, in the current row group
      */
     NavigableMap<Long, Boolean> admitted(
-            int group, Predicate<Map<ComponentWriter, ValueRange>> filter, Map<ComponentWriter, ColumnNode> tested) {
+            int group, Predicate<Map<ComponentWriter, ValueRange>> filter, Map<ComponentWriter, ColumnNode> columns) {
+        Map<ComponentWriter, Tested> tested = new HashMap<>();
+        Map<ComponentWriter, ValueRange> others = new HashMap<>();
+        columns.forEach((writer, column) -> {
+            if (column.reading() instanceof ScalarReading scalar) {
+                Class<?> type = column.property().type().javaClass();
+                tested.put(writer, new Tested(column.chunk(), scalar, LogicalType.of(type)));
+            } else {
+                others.put(
+                        writer,
+                        column.reading() instanceof FixedReading fixed ? ValueRange.of(fixed.value()) : ValueRange.ANY);
+            }
+        });
+        return admitted(group, filter, tested, others);
+    }
+
+    /** Tests the row group and then its pages. It adds their ranges to {@code ranges}, which has the constant ones. */
+    private <K> NavigableMap<Long, Boolean> admitted(
+            int group, Predicate<Map<K, ValueRange>> filter, Map<K, Tested> tested, Map<K, ValueRange> ranges) {
         try {
-            Map<ComponentWriter, ValueRange> ranges = new HashMap<>();
-            for (Map.Entry<ComponentWriter, ColumnNode> column : tested.entrySet()) {
+            for (Map.Entry<K, Tested> column : tested.entrySet()) {
                 ranges.put(column.getKey(), ofChunk(group, column.getValue()));
             }
             return filter.test(ranges) ? byPages(group, filter, tested, ranges) : new TreeMap<>(Map.of(0L, false));
@@ -79,14 +122,11 @@ final class ScanStatistics {
         }
     }
 
-    private NavigableMap<Long, Boolean> byPages(
-            int group,
-            Predicate<Map<ComponentWriter, ValueRange>> filter,
-            Map<ComponentWriter, ColumnNode> tested,
-            Map<ComponentWriter, ValueRange> ranges)
+    private <K> NavigableMap<Long, Boolean> byPages(
+            int group, Predicate<Map<K, ValueRange>> filter, Map<K, Tested> tested, Map<K, ValueRange> ranges)
             throws IOException {
-        NavigableMap<Long, Map<ComponentWriter, ValueRange>> changes = new TreeMap<>();
-        for (Map.Entry<ComponentWriter, ColumnNode> column : tested.entrySet()) {
+        NavigableMap<Long, Map<K, ValueRange>> changes = new TreeMap<>();
+        for (Map.Entry<K, Tested> column : tested.entrySet()) {
             ofPages(group, column.getValue())
                     .forEach((first, range) -> changes.computeIfAbsent(first, row -> new HashMap<>())
                             .put(column.getKey(), range));
@@ -103,8 +143,8 @@ final class ScanStatistics {
     }
 
     /** Returns the ColumnChunk of a stored value whose bounds are in the order of its type, and otherwise null. */
-    private @Nullable ThriftStruct chunk(int group, ColumnNode column) throws IOException {
-        if (!(column.reading() instanceof ScalarReading scalar) || !isOrdered(scalar.projection())) {
+    private @Nullable ThriftStruct chunk(int group, Tested column) throws IOException {
+        if (!ColumnBounds.areOrdered(column.reading().projection(), footer.createdBy())) {
             return null;
         }
         ThriftStruct all = metadata == null ? FlatFooter.struct(footer.file(), file) : metadata;
@@ -112,22 +152,20 @@ final class ScanStatistics {
         int index = footer.rowGroups().get(group).getColumns().indexOf(column.chunk());
         return all.has(COLUMN_ORDERS)
                         && all.size(ROW_GROUPS) == footer.rowGroups().size()
-                        && all.structAt(COLUMN_ORDERS, index).has(TYPE_ORDER)
+                        && isKnownOrder(all.structAt(COLUMN_ORDERS, index))
                 ? all.structAt(ROW_GROUPS, group).structAt(CHUNKS, index)
                 : null;
     }
 
-    /** INT96 has no order, and Arrow before version 4 compared binary decimals wrongly (PARQUET-1655). */
-    private boolean isOrdered(PrimitiveType column) {
-        return column.getPrimitiveTypeName() != PrimitiveTypeName.INT96
-                && !(column.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation
-                        && footer.createdBy().startsWith("parquet-cpp version"));
+    /** The total order of floating-point numbers gives the usual bounds: they are NaN only if all values are. */
+    private static boolean isKnownOrder(ThriftStruct order) {
+        return order.has(TYPE_ORDER) || order.has(IEEE_754_TOTAL_ORDER);
     }
 
-    private ValueRange ofChunk(int group, ColumnNode column) throws IOException {
+    private ValueRange ofChunk(int group, Tested column) throws IOException {
         ThriftStruct chunk = chunk(group, column);
         if (chunk == null || !chunk.struct(DETAILS).has(STATISTICS)) {
-            return column.reading() instanceof FixedReading fixed ? ValueRange.of(fixed.value()) : ValueRange.ANY;
+            return ValueRange.ANY;
         }
         ThriftStruct statistics = chunk.struct(DETAILS).struct(STATISTICS);
         long nulls = statistics.has(NULLS) ? statistics.number(NULLS) : -1;
@@ -141,7 +179,7 @@ final class ScanStatistics {
     }
 
     /** Returns the range of each page by its first row; none if the chunk has no page index. */
-    private Map<Long, ValueRange> ofPages(int group, ColumnNode column) throws IOException {
+    private Map<Long, ValueRange> ofPages(int group, Tested column) throws IOException {
         Map<Long, ValueRange> pages = new HashMap<>();
         ThriftStruct chunk = chunk(group, column);
         if (chunk == null || !chunk.has(OFFSET_INDEX) || !chunk.has(COLUMN_INDEX)) {
@@ -167,11 +205,7 @@ final class ScanStatistics {
     }
 
     private static ValueRange range(
-            ColumnNode column,
-            @Nullable PageBytes min,
-            @Nullable PageBytes max,
-            boolean mayBeNull,
-            boolean mayBePresent) {
+            Tested column, @Nullable PageBytes min, @Nullable PageBytes max, boolean mayBeNull, boolean mayBePresent) {
         Object least = min == null ? null : bound(column, min);
         Object greatest = max == null ? null : bound(column, max);
         boolean hasNaN = Stream.of(least, greatest)
@@ -180,10 +214,9 @@ final class ScanStatistics {
     }
 
     /** Decodes a bound as the rows are decoded. Returns null unless that keeps the order. */
-    private static @Nullable Object bound(ColumnNode column, PageBytes bytes) {
-        ScalarReading reading = (ScalarReading) column.reading();
-        Class<?> type = column.property().type().javaClass();
-        Optional<LogicalType> logical = LogicalType.of(type);
+    private static @Nullable Object bound(Tested column, PageBytes bytes) {
+        ScalarReading reading = column.reading();
+        Optional<LogicalType> logical = column.logical();
         if (logical.isPresent()) {
             // Unlike the general decoding, this rejects the dates that a legacy calendar moves.
             long[] first = new long[1];
