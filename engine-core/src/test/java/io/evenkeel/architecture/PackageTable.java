@@ -165,7 +165,7 @@ final class PackageTable {
                 + BASE,
         "examples.demo: skew.diagnosis aggregate command dataset event stats " + BASE,
         "examples.**: examples.** sort aggregate command launcher kafka iceberg parquet dataset jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file exec.aggregate"
-                + " codec config "
+                + " storage codec config "
                 + BASE,
     };
 

@@ -5,7 +5,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
 import java.io.IOException;

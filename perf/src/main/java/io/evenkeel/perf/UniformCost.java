@@ -4,7 +4,7 @@ import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.perf.stats.PairedRatio;
 import java.io.IOException;

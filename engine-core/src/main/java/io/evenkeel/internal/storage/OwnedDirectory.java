@@ -3,13 +3,9 @@ package io.evenkeel.internal.storage;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.internal.error.Interrupts;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
@@ -121,7 +117,7 @@ final class OwnedDirectory {
 
     private void help() {
         try {
-            deleteTree(path);
+            FileTree.delete(path);
         } catch (IOException e) {
             log().debug("Left to the other thread that deletes {}", path, e);
         }
@@ -132,43 +128,13 @@ final class OwnedDirectory {
         @Nullable IOException problem = null;
         for (int i = 0; i < DELETE_TRIES; i++) {
             try {
-                deleteTree(tree);
+                FileTree.delete(tree);
                 return;
             } catch (IOException e) {
                 problem = e;
             }
         }
         log().warn("Cannot delete all of {}; delete it by hand", tree, problem);
-    }
-
-    private static void deleteTree(Path tree) throws IOException {
-        if (Files.notExists(tree)) {
-            return;
-        }
-        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                if (e instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw e;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e) throws IOException {
-                if (e != null && !(e instanceof NoSuchFileException)) {
-                    throw e;
-                }
-                Files.deleteIfExists(directory);
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 
     /** Returns the attributes that restrict a new directory to its owner, if the file system supports them. */

@@ -1,7 +1,7 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.config.ByteSize;
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,7 +3,7 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.CsvWriter;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.file;
 
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.store.LocalPath;
 import io.evenkeel.internal.storage.store.PendingFile;
 import io.evenkeel.operator.TaskContext;

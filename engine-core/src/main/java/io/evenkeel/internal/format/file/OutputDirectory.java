@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.LocalPath;
 import io.evenkeel.internal.storage.store.PendingFile;

@@ -4,6 +4,7 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.storage.DirectoryName;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.OwnerFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

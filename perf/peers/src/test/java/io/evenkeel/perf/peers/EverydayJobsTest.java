@@ -3,7 +3,7 @@ package io.evenkeel.perf.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.perf.everyday.Job;
 import io.evenkeel.perf.workload.Digest;
 import io.evenkeel.perf.workload.EverydayWorkload;

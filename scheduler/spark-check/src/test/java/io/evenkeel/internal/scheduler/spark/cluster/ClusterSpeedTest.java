@@ -2,7 +2,7 @@ package io.evenkeel.internal.scheduler.spark.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.internal.storage.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.format.file;
+package io.evenkeel.internal.storage;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
