@@ -160,9 +160,9 @@ final class Pivot {
             if (types.size() < 3) {
                 return false;
             }
-            keys = new TableLayout.Single(new ObservedType(ColumnType.of(types.get(0)), false));
+            keys = new TableLayout.Single(new ObservedType(ColumnType.of(types.get(0))));
             valueClasses.add(types.get(1));
-            results = new ObservedType(ColumnType.of(types.get(2)), false);
+            results = new ObservedType(ColumnType.of(types.get(2)));
             return true;
         }
 

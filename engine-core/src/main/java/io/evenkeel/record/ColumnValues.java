@@ -2,6 +2,7 @@ package io.evenkeel.record;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.DeclaredValue;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordConverter;
 import io.evenkeel.internal.record.RowClass;
@@ -33,6 +34,8 @@ final class ColumnValues {
         Object value = given == null || given.getClass() == wanted ? given : TypeMapping.storedForm(given);
         if (value == null) {
             return null;
+        } else if (value instanceof DeclaredValue declared) {
+            return convert(column, type, declared.forColumn(type));
         } else if (wanted == Object.class) {
             return convert(column, typeOf(column, value), value);
         } else if (wanted == Row.class) {
@@ -103,7 +106,9 @@ final class ColumnValues {
         } else if (value instanceof Map<?, ?> map) {
             fields.putAll(map);
         } else if (RowClass.isRowClass(value.getClass())) {
-            RowClass.of(value.getClass()).properties().forEach(each -> fields.put(each.column(), each.get(value)));
+            RowClass.of(value.getClass())
+                    .properties()
+                    .forEach(each -> fields.put(each.column(), each.getForColumn(value)));
         } else {
             throw mismatch(column, type, value);
         }
@@ -118,7 +123,7 @@ final class ColumnValues {
     static Row rowOf(Object record) {
         List<Property> properties = RowClass.of(record.getClass()).properties();
         @Nullable Object[] values = new Object[properties.size()];
-        Arrays.setAll(values, i -> properties.get(i).get(record));
+        Arrays.setAll(values, i -> properties.get(i).getForColumn(record));
         return Row.of(Schema.of(record.getClass()), values);
     }
 

@@ -9,22 +9,34 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The column type of some Java objects. Immutable.
  *
- * @param isGuess whether it stands in for a part that was always null or empty, and so yields to any other type
+ * @param isGuess whether it stands in for values that were always null or absent, and so yields to any other type
+ * @param parts the types of its arguments or fields; empty if there is no guess in them
  */
-public record ObservedType(ColumnType type, boolean isGuess) implements Serializable {
+public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> parts) implements Serializable {
 
     /** The type of null. */
-    public static final ObservedType UNKNOWN = new ObservedType(ColumnType.STRING, true);
+    public static final ObservedType UNKNOWN = new ObservedType(ColumnType.STRING, true, List.of());
 
-    static final ObservedType ANY = new ObservedType(ColumnType.ANY, false);
+    static final ObservedType ANY = new ObservedType(ColumnType.ANY);
 
     /** Bounds the recursion for objects that contain themselves. */
     private static final int MAX_DEPTH = 8;
+
+    /** Drops parts without a guess, so that equal observations are equal. */
+    public ObservedType {
+        parts = parts.stream().anyMatch(ObservedType::hasGuess) ? List.copyOf(parts) : List.of();
+    }
+
+    /** Creates a type that is known in all its parts. */
+    public ObservedType(ColumnType type) {
+        this(type, false, List.of());
+    }
 
     /** Returns the type of a value. */
     public static ObservedType of(@Nullable Object value) {
@@ -38,68 +50,111 @@ public record ObservedType(ColumnType type, boolean isGuess) implements Serializ
         }
         Class<?> type = value instanceof Enum<?> ? String.class : value.getClass();
         if (ScalarType.of(type).isPresent()) {
-            return new ObservedType(ColumnType.of(type), false);
+            return new ObservedType(ColumnType.of(type));
         } else if (depth > MAX_DEPTH) {
             return ANY;
         } else if (value instanceof Map<?, ?> map) {
-            ObservedType keys = ofAll(map.keySet(), depth);
-            ObservedType values = ofAll(map.values(), depth);
-            return new ObservedType(ColumnType.map(keys.type, values.type), values.isGuess);
+            return container(List.of(ofAll(map.keySet(), depth), ofAll(map.values(), depth)));
         } else if (value instanceof Collection<?> || type.isArray()) {
-            ObservedType elements =
-                    ofAll(value instanceof Collection<?> all ? all : ScalarConversions.elementsOf(value), depth);
-            return new ObservedType(ColumnType.list(elements.type), elements.isGuess);
-        } else if (!(value instanceof Row) && !RowClass.isRowClass(type)) {
-            return ANY;
+            return container(List.of(
+                    ofAll(value instanceof Collection<?> all ? all : ScalarConversions.elementsOf(value), depth)));
         }
-        Map<String, ObservedType> fields = ofFields(value, depth);
-        List<Schema.Column> columns = new ArrayList<>();
-        fields.forEach((name, field) -> columns.add(new Schema.Column(name, field.type)));
-        return new ObservedType(
-                ColumnType.struct(Schema.of(columns)), fields.values().stream().anyMatch(ObservedType::isGuess));
+        return value instanceof Row || RowClass.isRowClass(type) ? struct(ofFields(value, depth)) : ANY;
     }
 
     private static ObservedType ofAll(Collection<?> values, int depth) {
         return values.stream().map(value -> of(value, depth + 1)).reduce(UNKNOWN, ObservedType::merge);
     }
 
+    /** Returns the type of a list with one argument, or of a map with two. */
+    private static ObservedType container(List<ObservedType> arguments) {
+        ColumnType first = arguments.get(0).type;
+        return new ObservedType(
+                arguments.size() == 1 ? ColumnType.list(first) : ColumnType.map(first, arguments.get(1).type),
+                false,
+                arguments);
+    }
+
+    private static ObservedType struct(Map<String, ObservedType> fields) {
+        List<Schema.Column> columns = new ArrayList<>();
+        fields.forEach((name, field) -> columns.add(new Schema.Column(name, field.type)));
+        return new ObservedType(ColumnType.struct(Schema.of(columns)), false, List.copyOf(fields.values()));
+    }
+
     /** Returns the types of the columns of a {@link Row} or of a row class's instance: the declared ones, if there are any. */
     static Map<String, ObservedType> ofFields(Object value, int depth) {
         Map<String, ObservedType> fields = new LinkedHashMap<>();
         if (value instanceof Row row) {
-            row.schema().columns().forEach(column -> fields.put(column.name(), new ObservedType(column.type(), false)));
+            row.schema().columns().forEach(column -> fields.put(column.name(), new ObservedType(column.type())));
             return fields;
         }
-        RowClass rowClass = RowClass.of(value.getClass());
-        for (Property property : rowClass.properties()) {
-            fields.put(
-                    property.column(),
-                    ColumnTypes.of(property)
-                            .map(declared -> hasAny(declared)
-                                    ? of(property.get(value), depth + 1)
-                                    : new ObservedType(declared, false))
-                            .orElse(ANY));
+        for (Property property : RowClass.of(value.getClass()).properties()) {
+            ObservedType declared =
+                    ColumnTypes.of(property).map(ObservedType::ofDeclared).orElse(ANY);
+            Object part = declared.hasGuess() ? property.get(value) : null;
+            fields.put(property.column(), part == null ? declared : of(part, depth + 1));
         }
         return fields;
     }
 
-    private static boolean hasAny(ColumnType type) {
-        return type.equals(ColumnType.ANY)
-                || type.arguments().stream().anyMatch(ObservedType::hasAny)
-                || type.fields().stream()
-                        .flatMap(schema -> schema.columns().stream())
-                        .anyMatch(column -> hasAny(column.type()));
+    /** Returns a declared type with a guess for each {@code Object} in it. */
+    private static ObservedType ofDeclared(ColumnType type) {
+        if (type.fields().isPresent()) {
+            Map<String, ObservedType> fields = new LinkedHashMap<>();
+            type.fields().get().columns().forEach(column -> fields.put(column.name(), ofDeclared(column.type())));
+            return struct(fields);
+        } else if (!type.arguments().isEmpty()) {
+            return container(
+                    type.arguments().stream().map(ObservedType::ofDeclared).toList());
+        }
+        return type.equals(ColumnType.ANY) ? UNKNOWN : new ObservedType(type);
+    }
+
+    private boolean hasGuess() {
+        return isGuess || !parts.isEmpty();
+    }
+
+    private ObservedType part(int index, ColumnType known) {
+        return parts.isEmpty() ? new ObservedType(known) : parts.get(index);
+    }
+
+    private Map<String, ObservedType> fields() {
+        Map<String, ObservedType> fields = new LinkedHashMap<>();
+        for (Schema.Column column : type.fields().orElseThrow().columns()) {
+            fields.put(column.name(), part(fields.size(), column.type()));
+        }
+        return fields;
     }
 
     /** Returns the type of the values of both. */
     public ObservedType merge(ObservedType other) {
-        if (equals(UNKNOWN) || (isGuess && !other.isGuess && type.javaClass() == other.type.javaClass())) {
-            return other;
-        } else if (other.equals(UNKNOWN) || (other.isGuess && !isGuess && type.javaClass() == other.type.javaClass())) {
-            return this;
+        return common(other).orElse(ANY);
+    }
+
+    /** Returns empty if the types conflict at any depth. */
+    private Optional<ObservedType> common(ObservedType other) {
+        if (isGuess || other.isGuess) {
+            return Optional.of(isGuess ? other : this);
+        } else if (type.javaClass() != other.type.javaClass() || !(hasGuess() || other.hasGuess())) {
+            return ColumnTypes.commonOfSamples(type, other.type).map(ObservedType::new);
+        } else if (type.fields().isPresent()) {
+            Map<String, ObservedType> both = fields();
+            for (Map.Entry<String, ObservedType> field : other.fields().entrySet()) {
+                Optional<ObservedType> common =
+                        both.getOrDefault(field.getKey(), UNKNOWN).common(field.getValue());
+                if (common.isEmpty()) {
+                    return common;
+                }
+                both.put(field.getKey(), common.get());
+            }
+            return Optional.of(struct(both));
         }
-        return ColumnTypes.commonOfSamples(type, other.type)
-                .map(common -> new ObservedType(common, isGuess && other.isGuess))
-                .orElse(ANY);
+        List<ObservedType> both = new ArrayList<>();
+        for (int i = 0; i < type.arguments().size(); i++) {
+            part(i, type.arguments().get(i))
+                    .common(other.part(i, other.type.arguments().get(i)))
+                    .ifPresent(both::add);
+        }
+        return both.size() == type.arguments().size() ? Optional.of(container(both)) : Optional.empty();
     }
 }

@@ -15,12 +15,14 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A component of a record, a property or field of another row class, or a column of a schema. Immutable. */
+/** A component of a record, a property or field of another row class, or a column of a schema. Thread-safe. */
 public final class Property {
 
     /** Spares each call of a getter a new array. */
@@ -36,6 +38,9 @@ public final class Property {
     private final int index;
     private final TypeMapping mapping;
     private final String column;
+
+    /** The nested classes that were asked for; null if its type allows no subclasses. Generic ones are slow to describe. */
+    private final @Nullable Map<ValueType.Row, RowClass> nestedClasses;
 
     /** How a property is accessed. It has a field or a getter; all members are accessible. */
     record Members(
@@ -70,6 +75,7 @@ public final class Property {
         this.schema = null;
         this.index = -1;
         this.mapping = mapping;
+        this.nestedClasses = DeclaredValue.allowsSubclasses(mapping.stored()) ? new ConcurrentHashMap<>() : null;
         this.column = Optional.ofNullable(component == null ? null : component.getAnnotation(ColumnName.class))
                 .or(() -> members.annotation(ColumnName.class))
                 .map(ColumnName::value)
@@ -85,6 +91,7 @@ public final class Property {
         this.index = index;
         this.mapping = TypeMapping.same(ColumnTypes.stored(schema.column(index).type(), isInferred));
         this.column = name;
+        this.nestedClasses = null;
     }
 
     /** Returns whether it was found in exactly this class. */
@@ -169,6 +176,17 @@ public final class Property {
     /** Returns its value in a row, in the stored form. */
     public @Nullable Object get(Object row) {
         return mapping.toStored(getDeclared(row));
+    }
+
+    /** Returns its value in a row as an argument of {@link Row#of}, which may be a {@link DeclaredValue}. */
+    public @Nullable Object getForColumn(Object row) {
+        Object value = get(row);
+        return value == null || nestedClasses == null ? value : new DeclaredValue(this, value);
+    }
+
+    /** Describes a class of the rows in its {@link DeclaredValue}. */
+    RowClass nestedClass(ValueType.Row type) {
+        return Objects.requireNonNull(nestedClasses).computeIfAbsent(type, ValueType.Row::rowClass);
     }
 
     /** Converts a stored value to the declared type. */

@@ -50,7 +50,7 @@ public sealed interface TableLayout extends Serializable {
     /** Returns the layout that finds the columns of a schema by name. */
     static TableLayout byName(Schema schema) {
         Map<String, ObservedType> types = new LinkedHashMap<>();
-        schema.columns().forEach(column -> types.put(column.name(), new ObservedType(column.type(), false)));
+        schema.columns().forEach(column -> types.put(column.name(), new ObservedType(column.type())));
         return new Named(types);
     }
 
@@ -97,7 +97,7 @@ public sealed interface TableLayout extends Serializable {
     }
 
     /**
-     * Returns the value of each column.
+     * Returns the value of each column, to be printed or passed to {@link Row#of}.
      *
      * @throws EngineException if the object has other columns
      */
@@ -172,7 +172,9 @@ public sealed interface TableLayout extends Serializable {
             } else if (row instanceof List<?> list) {
                 list.forEach(value -> parts.put("column" + (parts.size() + 1), value));
             } else if (RowClass.isRowClass(row.getClass())) {
-                RowClass.of(row.getClass()).properties().forEach(each -> parts.put(each.column(), each.get(row)));
+                RowClass.of(row.getClass())
+                        .properties()
+                        .forEach(each -> parts.put(each.column(), each.getForColumn(row)));
             } else {
                 return Optional.empty();
             }
@@ -214,7 +216,7 @@ public sealed interface TableLayout extends Serializable {
             if (names.hasNext()) {
                 return false;
             }
-            properties.forEach(property -> into.add(property.get(row)));
+            properties.forEach(property -> into.add(property.getForColumn(row)));
             return true;
         }
     }
