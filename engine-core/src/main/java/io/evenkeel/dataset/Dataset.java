@@ -506,7 +506,10 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         return RowConversions.toRows(this, CallSites.of("toRows"));
     }
 
-    /** Converts the rows to a given schema: rows, row classes and maps by name, and pairs and lists by position. */
+    /**
+     * Converts the rows to a given schema: rows, row classes and maps by name, and lists by position. The key of a pair fills
+     * the first columns and its value the rest, each by name if these columns have its names and otherwise by position.
+     */
     public Dataset<Row> toRows(Schema schema) {
         return RowConversions.toRows(this, schema, CallSites.of("toRows"));
     }

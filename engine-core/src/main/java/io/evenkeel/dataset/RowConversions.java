@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.Reflective;
 import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.record.PairColumns;
 import io.evenkeel.internal.record.RecordConverter;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowProducer;
@@ -98,11 +99,13 @@ final class RowConversions {
                 return layout.values(value);
             } else if (value instanceof List<?> list) {
                 return list;
+            } else if (value instanceof Pair<?, ?> pair) {
+                return PairColumns.values(pair, schema);
             }
             boolean isNamed = value == null
                     || value instanceof Row
                     || value instanceof Map<?, ?>
-                    || (!(value instanceof Pair<?, ?>) && RowClass.isRowClass(value.getClass()));
+                    || RowClass.isRowClass(value.getClass());
             return (isNamed ? TableLayout.byName(schema) : TableLayout.of(value)).values(value);
         }
     }
