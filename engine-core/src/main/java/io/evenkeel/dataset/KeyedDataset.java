@@ -535,7 +535,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /**
      * Partitions the pairs with a custom partitioner. Later keyed operations, and joins with datasets that have an
-     * equal partitioner, need no further shuffle.
+     * equal partitioner, need no further shuffle. {@link #withPartitions} cannot change its number of partitions.
      */
     public KeyedDataset<K, V> partitionBy(Partitioner<? super K> partitioner) {
         CallSite site = checked("partitionBy", partitioner);

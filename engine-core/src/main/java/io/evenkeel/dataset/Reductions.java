@@ -102,7 +102,8 @@ final class Reductions {
             return new PipeNode(session.newNode(), pipe.callSite(), changed, operator, pipe.promise());
         }
         if (made instanceof ReduceNode reduce) {
-            Partitioning changed = reduce.exchanges().get(0).partitioning().withPartitions(partitions);
+            Partitioning changed =
+                    resized(reduce.operator(), reduce.exchanges().get(0).partitioning(), partitions);
             return plan(
                     session,
                     reduce.callSite(),
@@ -111,17 +112,30 @@ final class Reductions {
                     changed);
         }
         if (made instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
+            Partitioning found = KeyPartitioning.of(merge, new Projections.PairKey<>())
+                    .orElse(new Partitioning.Hash(merge.partitions()));
             return plan(
                     session,
                     merge.callSite(),
                     reduce.operator(),
                     sides(merge, reduce),
-                    new Partitioning.Hash(partitions).withPartitions(partitions));
+                    resized(reduce.operator(), found, partitions));
         }
         throw new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
                 site + ": follows " + made.callSite() + ", which does not shuffle; call it directly after a shuffling"
                         + " operation, or use repartition(" + partitions + ")");
+    }
+
+    /**
+     * Returns the partitioning of an operator for another number of partitions, whether it ran in place or not. An operator
+     * that only places or sorts rows must keep its rule. Any other has inherited a custom partitioner from an input, and
+     * needs only that equal keys share a partition.
+     */
+    private static Partitioning resized(ReduceOperator operator, Partitioning partitioning, int partitions) {
+        boolean isInherited = partitioning instanceof Partitioning.Custom
+                && !(operator instanceof ReduceOperator.Pairs || operator instanceof ReduceOperator.Sort);
+        return isInherited ? new Partitioning.Hash(partitions, true) : partitioning.withPartitions(partitions);
     }
 
     /** Returns the original sides, before any was shuffled to match the others. */

@@ -74,6 +74,9 @@ public sealed interface Partitioning {
 
         @Override
         public Partitioning withPartitions(int changed) {
+            if (changed == partitions()) {
+                return this;
+            }
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     "the partitioner " + partitioner + " has " + partitions() + " partitions; create one that has "

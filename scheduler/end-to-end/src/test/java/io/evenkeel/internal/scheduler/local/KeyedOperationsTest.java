@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -306,6 +307,39 @@ class KeyedOperationsTest {
             assertThat(placed.reduceByKey(Long::sum).withPartitions(7).collectAsMap())
                     .isEqualTo(left.reduceByKey(Long::sum).collectAsMap());
         });
+    }
+
+    @Test
+    void withPartitionsDoesNotDropARequestedPartitioner() {
+        KeyedDataset<Long, Long> once = session.range(0, 100).keyBy(n -> n).partitionBy(new ByRemainder(3));
+        for (KeyedDataset<Long, Long> placed : List.of(once, once.partitionBy(new ByRemainder(3)))) {
+            assertThatThrownBy(() -> placed.withPartitions(5)).hasMessageContaining("create one that has 5");
+            assertThat(placed.withPartitions(3)
+                            .keys()
+                            .map(key -> key % 3)
+                            .glom()
+                            .<Set<Long>>map(Set::copyOf)
+                            .collect())
+                    .containsExactly(Set.of(0L), Set.of(1L), Set.of(2L));
+        }
+    }
+
+    @Test
+    void withPartitionsReplacesAnInheritedPartitioner() {
+        for (String excluded : List.of("", "RemoveRedundantExchange")) {
+            try (EngineSession own = EngineSession.builder()
+                    .master("local[2]")
+                    .config("evenkeel.optimizer.excludedRules", excluded)
+                    .build()) {
+                KeyedDataset<Long, Long> sums = own.range(0, 100)
+                        .keyBy(n -> n % 10)
+                        .partitionBy(new ByRemainder(3))
+                        .reduceByKey(Long::sum)
+                        .withPartitions(5);
+                assertThat(sums.numPartitions()).isEqualTo(5);
+                assertThat(sums.lookup(0L)).containsExactly(450L);
+            }
+        }
     }
 
     @Test
