@@ -23,30 +23,38 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a window. The operator reads a row several times, so each impure field is computed once before the shuffle and
- * travels with its row, as in {@code Pair(second field, Pair(first field, row))}. Confined to one thread.
+ * Plans a window. The operator reads a row several times, so each use of an impure field is computed once before the
+ * shuffle and travels with its row, as in {@code Pair(second field, Pair(first field, row))}. Confined to one thread.
  */
 final class WindowPlan {
     private final Side side;
     private final @Nullable SortKey order;
     private final List<WindowCall> calls;
-    private final List<SerializableFunction<Object, Object>> impure = new ArrayList<>();
+
+    /** The sort key, and then the field of each call that has one. */
+    private final List<SerializableFunction<Object, Object>> fields;
+
+    /** The indexes of the impure fields. */
+    private final List<Integer> impure;
 
     /** @param order null if the rows have none */
     WindowPlan(Side side, @Nullable SortKey order, List<WindowCall> calls) {
         this.side = side;
         this.order = order;
         this.calls = calls;
-        Stream.concat(
+        this.fields = Stream.concat(
                         Stream.ofNullable(order).map(SortKey::function),
                         calls.stream().flatMap(WindowPlan::fieldOf))
-                .distinct()
-                .filter(field -> !Purity.isPure(field))
-                .forEach(impure::add);
+                .toList();
+        this.impure = IntStream.range(0, fields.size())
+                .filter(field -> !Purity.isPure(fields.get(field)))
+                .boxed()
+                .toList();
     }
 
     /** Returns the pairs of a side with the start of their session added to the key. */
@@ -85,10 +93,10 @@ final class WindowPlan {
     }
 
     /** Returns the function from a shuffled value to a field of its row. */
-    private SerializableFunction<Object, Object> shuffled(SerializableFunction<Object, Object> field) {
+    private SerializableFunction<Object, Object> shuffled(int field) {
         int index = impure.indexOf(field);
         return index < 0
-                ? afterFields(impure.size(), field)
+                ? afterFields(impure.size(), fields.get(field))
                 : afterFields(impure.size() - 1 - index, Projections.untyped(new Projections.PairKey<>()));
     }
 
@@ -98,25 +106,32 @@ final class WindowPlan {
         return fields == 0 ? function : afterFields(fields - 1, Projections.inTurn(rest, function));
     }
 
-    private WindowCall shuffled(WindowCall call) {
-        if (call instanceof WindowCall.Shift shift) {
-            return new WindowCall.Shift(shuffled(shift.field()), shift.offset(), shift.fallback());
+    /** Returns the calls on shuffled values. */
+    private List<WindowCall> shuffledCalls() {
+        List<WindowCall> changed = new ArrayList<>();
+        int field = order == null ? 0 : 1;
+        for (WindowCall call : calls) {
+            if (call instanceof WindowCall.Shift shift) {
+                changed.add(new WindowCall.Shift(shuffled(field++), shift.offset(), shift.fallback()));
+            } else if (call instanceof WindowCall.Aggregation aggregation) {
+                changed.add(aggregation.withInput(shuffled(field++)));
+            } else {
+                changed.add(call);
+            }
         }
-        return call instanceof WindowCall.Aggregation aggregation
-                ? aggregation.withInput(shuffled(aggregation.input()))
-                : call;
+        return changed;
     }
 
     /** Returns the plan of a function of the operator's rows, which are {@code Pair(key, Pair(value, results))}. */
     PlanNode plan(EngineSession session, CallSite site, SerializableFunction<?, ?> ofOutput) {
         calls.forEach(call -> requireOrder(site, call));
         SerializableFunction<Object, Object> withFields = SameValue.function();
-        for (SerializableFunction<Object, Object> field : impure) {
-            withFields = Projections.untyped(new Projections.ToPair<>(field, withFields));
+        for (int field : impure) {
+            withFields = Projections.untyped(new Projections.ToPair<>(fields.get(field), withFields));
         }
         WindowSpec spec = new WindowSpec(
-                order == null ? RowOrder.NONE : new RowOrder(shuffled(order.function()), order.order()),
-                calls.stream().map(this::shuffled).toList(),
+                order == null ? RowOrder.NONE : new RowOrder(shuffled(0), order.order()),
+                shuffledCalls(),
                 side.rows().determinism() == Determinism.UNORDERED);
         Side input = new Side(side.rows(), side.key(), Projections.inTurn(side.value(), withFields), Optional.empty());
         PlanNode window = Reductions.plan(session, site, new ReduceOperator.Window(spec, false), List.of(input));

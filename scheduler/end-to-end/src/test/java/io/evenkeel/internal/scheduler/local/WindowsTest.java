@@ -5,6 +5,7 @@ import static io.evenkeel.dataset.Frame.UNBOUNDED_FOLLOWING;
 import static io.evenkeel.dataset.Frame.rangeBetween;
 import static io.evenkeel.dataset.Frame.rowsBetween;
 import static io.evenkeel.dataset.WindowFunctions.lag;
+import static io.evenkeel.dataset.WindowFunctions.lead;
 import static io.evenkeel.dataset.WindowFunctions.ntile;
 import static io.evenkeel.dataset.WindowFunctions.over;
 import static io.evenkeel.dataset.WindowFunctions.overPartition;
@@ -144,6 +145,26 @@ final class WindowsTest {
                 .collect();
         assertThat(rows).containsExactly("3 null 3", "2 30 5", "1 20 3", "0 10 1");
         assertThat(calls.value()).isEqualTo(5 * 4);
+    }
+
+    private record Counted(LongAccumulator calls) implements SerializableFunction<Long, Long> {
+        @Override
+        public Long apply(Long row) {
+            calls.add(1L);
+            return row;
+        }
+    }
+
+    @Test
+    void eachUseOfAnImpureFieldCallsIt() {
+        LongAccumulator calls = session.longAccumulator("calls");
+        Counted counted = new Counted(calls);
+        List<String> rows = session.range(0, 3)
+                .window(ascending(counted))
+                .select(lag(counted), lead(new Counted(calls)), (row, previous, next) -> previous + " " + next)
+                .collect();
+        assertThat(rows).containsExactly("null 1", "0 2", "1 null");
+        assertThat(calls.value()).isEqualTo(3 * 3);
     }
 
     @Test
