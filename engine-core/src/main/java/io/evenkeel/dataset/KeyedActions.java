@@ -5,8 +5,6 @@ import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.plan.Projections;
-import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 
@@ -27,11 +25,7 @@ abstract sealed class KeyedActions<K, V> extends KeyedJoins<K, V> permits KeyedD
      * partitioned by key.
      */
     public List<V> lookup(K wanted) {
-        if (wanted != null && !(wanted instanceof Serializable)) {
-            return Lookup.ofEncoded(keyed(), CallSites.of("lookup"), wanted);
-        }
-        Projections.IsKey<K, V> isKey = new Projections.IsKey<>(wanted);
-        return Lookup.of(keyed(), checked("lookup", isKey), wanted, isKey);
+        return Lookup.of(keyed(), CallSites.of("lookup"), wanted);
     }
 
     /**

@@ -24,16 +24,17 @@ final class Lookup {
     private Lookup() {}
 
     /** Broadcasts the key, which encodes it as a shuffle does: a pair or a record need not be serializable. */
-    static <K, V> List<V> ofEncoded(KeyedDataset<K, V> rows, CallSite site, K key) {
+    static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key) {
         Broadcast<K> wanted = rows.session.broadcast(key);
         try {
-            return of(rows, site, key, pair -> StructuralEquality.equals(wanted.value(), pair.key()));
+            return values(rows, site, key, pair -> StructuralEquality.equals(wanted.value(), pair.key()));
         } finally {
             wanted.destroy();
         }
     }
 
-    static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key, SerializablePredicate<Pair<K, V>> isKey) {
+    private static <K, V> List<V> values(
+            KeyedDataset<K, V> rows, CallSite site, K key, SerializablePredicate<Pair<K, V>> isKey) {
         PipeNode found = new PipeNode(
                 rows.session.newNode(), site, rows.node, new FilterOperator<>(isKey), Determinism.DETERMINATE);
         TreeMap<PartitionIndex, List<Pair<K, V>>> parts = new TreeMap<>();

@@ -5,7 +5,6 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.NaturalOrder;
-import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
@@ -189,14 +188,6 @@ public final class Projections {
         public boolean test(Pair<K, V> pair) {
             return NaturalOrder.nullsFirst().compare(lower, pair.key()) <= 0
                     && NaturalOrder.nullsFirst().compare(pair.key(), upper) <= 0;
-        }
-    }
-
-    /** Tests whether a pair has the given key. */
-    public record IsKey<K, V>(K key) implements SerializablePredicate<Pair<K, V>> {
-        @Override
-        public boolean test(Pair<K, V> pair) {
-            return StructuralEquality.equals(key, pair.key());
         }
     }
 

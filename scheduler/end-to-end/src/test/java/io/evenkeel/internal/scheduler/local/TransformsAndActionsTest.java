@@ -290,6 +290,17 @@ class TransformsAndActionsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void aSerializableKeyMayHoldPartsThatAreNot() {
+        KeyedDataset<List<Pair<Long, String>>, Long> rows =
+                session.range(0, 6).keyBy(n -> n == 0 ? null : List.of(Pair.of(n % 3, "a")));
+        assertThat(rows.lookup(List.of(Pair.of(1L, "a")))).containsExactly(1L, 4L);
+        assertThat(rows.partitionByHash().lookup(new ArrayList<>(List.of(Pair.of(0L, "a")))))
+                .containsExactly(3L);
+        assertThat(rows.lookup(null)).containsExactly(0L);
+    }
+
+    @Test
     void aPartitionIsStillCachedOnDiskAfterItsFunctionFailed(@TempDir File marks) {
         Dataset<UUID> ids = session.range(0, 4)
                 .map(n -> {
