@@ -8,8 +8,6 @@ import io.evenkeel.internal.format.file.CompressionDetector;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputFile;
 import io.evenkeel.internal.format.file.WrongFormat;
-import io.evenkeel.internal.format.text.DateOrder;
-import io.evenkeel.internal.format.text.DecimalMark;
 import io.evenkeel.internal.format.text.DetectedText;
 import io.evenkeel.internal.format.text.TextPiece;
 import io.evenkeel.internal.format.text.ValueSpelling;
@@ -80,16 +78,17 @@ record CsvFile(
         return RecordColumns.key(header.names().get(column));
     }
 
-    /**
-     * Returns the notation of each column, given the types that columns are read as. Values in the path are in Java's
-     * notation.
-     */
+    /** Returns the notation of each column, given the types that columns are read as. */
     IntFunction<ValueSpelling> spellings(Map<Integer, Class<?>> types) {
         IntFunction<ValueSpelling> own = dialect.values().spellings(types);
         Set<Integer> inPath = fixed().keySet();
-        DateOrder order = DateOrder.of(dialect.values().givenDayFirst());
-        ValueSpelling ofPath = new ValueSpelling(DecimalMark.USUAL, order, "");
+        ValueSpelling ofPath = pathSpelling();
         return column -> inPath.contains(column) ? ofPath : own.apply(column);
+    }
+
+    /** Returns the notation of the values in its path. */
+    ValueSpelling pathSpelling() {
+        return ValueSpelling.ofPaths(dialect.values().givenDayFirst());
     }
 
     /** Returns the columns of the input: first those of the file in its order, then those that only others have. */

@@ -201,7 +201,8 @@ public final class CsvFileSource<R> implements FileSource<R> {
         Optional<ConditionNode> where =
                 maker instanceof FilteredRowMapper<R> filtered ? Optional.of(filtered.where()) : Optional.empty();
         LateDecimalCommas commas = new LateDecimalCommas(
-                options, () -> PrunedFiles.of(input, where).read());
+                options,
+                () -> PrunedFiles.of(input, where, options.pathSpelling()).read());
         return new CsvRecords<>((CsvSplit) split, options, maker, badRows, commas, bufferBytes, context);
     }
 }

@@ -65,7 +65,7 @@ public final class CsvInput {
      * @param where the predicate; empty for all rows
      */
     public static CsvInput of(String input, CsvOptions options, Optional<ConditionNode> where) {
-        PrunedFiles wanted = PrunedFiles.of(input, where);
+        PrunedFiles wanted = PrunedFiles.of(input, where, options.pathSpelling());
         List<CsvFile.Found> found = look(wanted.read(), options);
         List<String> columns =
                 InputColumns.of(found.stream().map(CsvFile.Found::file).toList(), options.hasSameColumns());

@@ -7,6 +7,7 @@ import io.evenkeel.internal.format.file.HeapLimit;
 import io.evenkeel.internal.format.text.TextOptions;
 import io.evenkeel.internal.format.text.TextSettings;
 import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.format.text.ValueSpelling;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -274,6 +275,11 @@ public final class CsvOptions implements Serializable {
 
     Optional<Boolean> hasDayFirst() {
         return Optional.ofNullable(said.hasDayFirst);
+    }
+
+    /** Returns the notation of partition values. */
+    ValueSpelling pathSpelling() {
+        return ValueSpelling.ofPaths(said.hasDayFirst);
     }
 
     /** Returns the maximum row length, which is also limited to a fraction of the heap. */

@@ -6,6 +6,7 @@ import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.UnclearValueException;
+import io.evenkeel.internal.format.text.ValueOrder;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.format.text.Values;
 import io.evenkeel.internal.format.text.VectorizedConditions;
@@ -43,8 +44,9 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
     public Bound<R> bind(CsvFile file, String name) {
         Bound<R> rows = maker.bind(file, name);
         Map<String, Values> path = new HashMap<>();
+        ValueOrder.TextReading reading = ValueOrder.TextReading.of(file.pathSpelling());
         for (String column : Outcomes.columns(where)) {
-            Outcomes.ofPath(file.file().columns(), column).ifPresent(value -> path.put(column, value));
+            Outcomes.ofPath(file.file().columns(), column, reading).ifPresent(value -> path.put(column, value));
         }
         List<String> fields = Outcomes.columns(where).stream()
                 .filter(column -> !path.containsKey(column))

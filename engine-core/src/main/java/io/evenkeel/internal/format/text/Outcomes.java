@@ -35,15 +35,26 @@ public final class Outcomes {
 
     /** Returns whether a file may have selected rows, judging by its partition columns alone. */
     public static boolean admits(ConditionNode condition, List<PathColumn> path) {
-        return path.isEmpty() || canBeTrue(condition, name -> ofPath(path, name).orElse(Values.ANY));
+        return admits(condition, path, ValueOrder.TextReading.USUAL);
+    }
+
+    /** Returns the same for a reader that parses paths in another notation. */
+    static boolean admits(ConditionNode condition, List<PathColumn> path, ValueOrder.TextReading reading) {
+        return path.isEmpty()
+                || canBeTrue(condition, name -> ofPath(path, name, reading).orElse(Values.ANY));
     }
 
     /** Returns the value of a partition column. */
     public static Optional<Values> ofPath(List<PathColumn> path, String column) {
+        return ofPath(path, column, ValueOrder.TextReading.USUAL);
+    }
+
+    /** Returns the same for a reader that parses paths in another notation. */
+    public static Optional<Values> ofPath(List<PathColumn> path, String column, ValueOrder.TextReading reading) {
         return path.stream()
                 .filter(known -> known.name().equals(column))
                 .findFirst()
-                .map(Values.Stored::new);
+                .map(known -> new Values.Stored(known, reading));
     }
 
     /** Returns a superset of the possible outcomes. */

@@ -29,11 +29,17 @@ public record PrunedFiles(Optional<ConditionNode> where, List<FilePiece> listed,
 
     /** Lists an input as {@link InputListing} does. */
     public static PrunedFiles of(String input, Optional<ConditionNode> where) {
+        return of(input, where, ValueSpelling.USUAL);
+    }
+
+    /** Lists an input whose partition values are in a given notation. */
+    public static PrunedFiles of(String input, Optional<ConditionNode> where, ValueSpelling ofPaths) {
+        ValueOrder.TextReading reading = ValueOrder.TextReading.of(ofPaths);
         List<FilePiece> listed = InputListing.list(input);
         List<FilePiece> read = where.isEmpty()
                 ? listed
                 : listed.stream()
-                        .filter(file -> Outcomes.admits(where.get(), file.file().columns()))
+                        .filter(file -> Outcomes.admits(where.get(), file.file().columns(), reading))
                         .toList();
         return new PrunedFiles(where, listed, read);
     }

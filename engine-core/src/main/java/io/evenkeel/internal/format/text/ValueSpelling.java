@@ -11,6 +11,7 @@ import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The notation of numbers and dates in a column. Immutable.
@@ -33,6 +34,11 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
     /** Without time formats. */
     public ValueSpelling(DecimalMark decimalMark, DateOrder order, String currency) {
         this(decimalMark, order, currency, TimeFormats.NONE);
+    }
+
+    /** Returns the notation of partition values: Java's, with the order of day and month if one was given. */
+    public static ValueSpelling ofPaths(@Nullable Boolean dayFirst) {
+        return new ValueSpelling(DecimalMark.USUAL, DateOrder.of(dayFirst), "");
     }
 
     public ValueSpelling withTimes(TimeFormats changed) {

@@ -126,7 +126,12 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
 
         /** The value that the path of a file has for all of its rows, each of which may be compared. */
         public Stored(PathColumn column) {
-            this(column.name(), column.value(), ValueOrder.TextReading.USUAL);
+            this(column, ValueOrder.TextReading.USUAL);
+        }
+
+        /** The same value, for a reader that parses paths in another notation. */
+        public Stored(PathColumn column, ValueOrder.TextReading reading) {
+            this(column.name(), column.value(), reading);
             this.known = new IdentityHashMap<>();
         }
 
