@@ -80,7 +80,7 @@ public final class InputListing {
                 addNamed(named);
                 return;
             }
-            Collection<FileStatus> matches = new PathPattern(withoutFileScheme(element), commits).matches();
+            Collection<FileStatus> matches = new PathPattern(element, commits).matches();
             if (matches.isEmpty()) {
                 throw notFound("nothing matches", element);
             }
@@ -341,10 +341,6 @@ public final class InputListing {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT, "'" + text + "' is not a valid path: " + e.getMessage(), e);
         }
-    }
-
-    private static String withoutFileScheme(String text) {
-        return text.startsWith("file:/") ? text.replaceFirst("file:/+", "/") : text;
     }
 
     private static EngineException notFound(String what, String path) {

@@ -3,6 +3,8 @@ package io.evenkeel.internal.format.file;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.FileStatus;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
@@ -17,19 +19,37 @@ import java.util.regex.Pattern;
 /**
  * A path with wildcards: {@code *}, {@code ?} and {@code [a-z]} within a name, {@code {one,two}} anywhere, a backslash
  * that escapes the next character. A wildcard at the start of a name does not match names that start with {@code _} or
- * {@code .}. Confined to one thread.
+ * {@code .}. In a {@code file:} URI, a percent-encoded character stands for itself. Confined to one thread.
  */
 final class PathPattern {
 
     /** Matches the root of a store and the path below it. */
     private static final Pattern STORE = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]+://[^/]*/)(.*)", Pattern.DOTALL);
 
+    /** Matches a character after a backslash, or percent-encoded bytes as the first group. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\.|((?:%\\p{XDigit}{2})++)", Pattern.DOTALL);
+
+    private static final Pattern SYNTAX = Pattern.compile("[*?\\[{},\\\\]");
+
     private final List<String> alternatives;
     private final UnfinishedCommits commits;
 
     PathPattern(String pattern, UnfinishedCommits commits) {
         this.commits = commits;
-        alternatives = expand(pattern);
+        alternatives = expand(pattern.startsWith("file:/") ? ofFileUri(pattern) : pattern);
+    }
+
+    /** Returns the pattern of local paths. It is not parsed as a URI, in which wildcards are illegal or start a query. */
+    private static String ofFileUri(String uri) {
+        return ESCAPE.matcher(uri.replaceFirst("file:/+", "/"))
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(escape.group(1) == null ? escape.group() : literal(escape.group(1))));
+    }
+
+    /** Returns the pattern that matches the text of percent-encoded bytes. */
+    private static String literal(String encoded) {
+        String text = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+        return SYNTAX.matcher(text).replaceAll("\\\\$0");
     }
 
     static boolean hasWildcards(String text) {

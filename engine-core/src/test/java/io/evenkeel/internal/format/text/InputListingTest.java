@@ -99,6 +99,19 @@ class InputListingTest {
     }
 
     @Test
+    void patternsInFileUrisArePercentDecoded() throws Exception {
+        Path odd = Files.createDirectory(directory.resolve("50% [of]+{a,b}"));
+        Files.writeString(odd.resolve("*b.txt"), "star\n");
+        Files.writeString(odd.resolve("a.txt"), "a\n");
+        String uri = "file:" + directory + "/50%25%20%5Bof%5D+%7Ba%2Cb%7D/";
+        assertThat(read(uri + "*.txt")).containsExactly("star", "a");
+        assertThat(read(uri + "%2A*")).containsExactly("star");
+        assertThat(read(uri + "{%2C,%61}.txt")).containsExactly("a");
+        assertThat(read(directory.toUri() + "x/with%20*")).containsExactly("x/with space.txt");
+        assertFails(directory + "/x/with%20*", ErrorCode.INPUT_NOT_FOUND, "nothing matches");
+    }
+
+    @Test
     void otherPlacesNeedAModule() {
         for (String input : List.of("s3a://bucket/x", "gs://bucket/*.csv", "s3://bucket/{a,b}/c.txt,x")) {
             assertFails(input, ErrorCode.INVALID_ARGUMENT, "evenkeel-io-hadoop", "docs/stores.md");
