@@ -170,7 +170,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     /** Returns a keyed dataset whose values are the rows and whose keys the function computes. */
     public <K> KeyedDataset<K, T> keyBy(SerializableFunction<? super T, ? extends K> key) {
         CallSite site = checked("keyBy", key);
-        return KeyedDataset.projected(session, node, site, distinguished(node, key), SameValue.function());
+        return KeyedDataset.projected(session, node, site, KeyedDataset.distinguished(key), SameValue.function());
     }
 
     /** Returns a keyed dataset of the pairs that a function returns for the rows. Preserves partitions and order. */
@@ -192,7 +192,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     public <K> KeyedDataset<K, Iterable<T>> groupBy(SerializableFunction<? super T, ? extends K> key) {
         CallSite site = checked("groupBy", key);
         KeyedDataset<K, T> keyed =
-                KeyedDataset.projected(session, node, site, distinguished(node, key), SameValue.function());
+                KeyedDataset.projected(session, node, site, Projections.untyped(key), SameValue.function());
         return keyed.reduced(site, new ReduceOperator.Group(), Optional.empty());
     }
 
@@ -696,11 +696,6 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
                                 !ZeroValues.allowSplits(session, node, zero, merge)),
                         merge)
                 .orElseThrow();
-    }
-
-    /** Returns a key or value function for rows of an input, such that only the same dataset can have cached its results. */
-    final <A, B> SerializableFunction<A, B> distinguished(PlanNode input, SerializableFunction<?, ?> function) {
-        return session.optimizer().caches().distinguish(input, Projections.untyped(function));
     }
 
     final PlanNode pipe(CallSite site, Operator<?, ?> operator) {

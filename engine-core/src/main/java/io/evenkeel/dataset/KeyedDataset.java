@@ -19,6 +19,7 @@ import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
 import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.lambda.FunctionUse;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.optimizer.SamplePlacement;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
@@ -117,6 +118,14 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
         return new KeyedDataset<>(session, pairs, base, keyOf, valueOf, 1, true, null, null);
     }
 
+    /**
+     * Returns the key or value function for a dataset that the program can cache. Cached pairs are found by the identity of
+     * their functions. Two uses of a function give the same rows only if it is pure, so an impure one gets a new identity.
+     */
+    static <A, B> SerializableFunction<A, B> distinguished(SerializableFunction<?, ?> function) {
+        return Projections.untyped(Purity.isPure(function) ? function : new FunctionUse<>(function));
+    }
+
     /** Returns a keyed view of rows that are already pairs. */
     static <K, V> KeyedDataset<K, V> ofPairs(EngineSession session, PlanNode pairs) {
         return new KeyedDataset<>(
@@ -156,7 +165,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /** Returns the result of applying a function to each value. Preserves keys, partitions and order. */
     public <W> KeyedDataset<K, W> mapValues(SerializableFunction<? super V, ? extends W> function) {
-        return mapped(checked("mapValues", function), this.<V, W>distinguished(base, function));
+        return mapped(checked("mapValues", function), KeyedDataset.<V, W>distinguished(function));
     }
 
     <W> KeyedDataset<K, W> mapped(CallSite site, SerializableFunction<? super V, ? extends W> function) {
@@ -168,7 +177,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
     public <W> KeyedDataset<K, W> flatMapValues(SerializableFunction<? super V, ? extends Iterable<W>> function) {
         CallSite site = checked("flatMapValues", function);
         SerializableFunction<Object, Iterable<W>> values =
-                Projections.inTurn(value, this.<V, Iterable<W>>distinguished(base, function));
+                Projections.<Object, V, Iterable<W>>inTurn(value, Projections.untyped(function));
         return ofPairs(
                 session,
                 new PipeNode(

@@ -19,8 +19,8 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
 
     /** Uses the bytecode analysis, or else the result type that the compiler inferred for a lambda. */
     public static FieldType of(SerializableFunction<?, ?> function) {
-        if (function instanceof RepeatedFunction<?, ?> repeated) {
-            return of(repeated.function());
+        if (function instanceof FunctionUse<?, ?> use) {
+            return of(use.function());
         }
         FieldType analysed = of(FunctionReads.of(function).result());
         return analysed.isExact()

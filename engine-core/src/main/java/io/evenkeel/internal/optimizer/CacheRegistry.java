@@ -4,13 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.operator.MapOperator;
-import io.evenkeel.internal.lambda.RepeatedFunction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
-import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.storage.StorageLevel;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -50,27 +48,7 @@ public final class CacheRegistry {
     @GuardedBy("this")
     private final Map<PlanNode, List<WeakKeyedEntry>> byKeyedInput = new WeakHashMap<>();
 
-    /** The key and value functions that the program has applied to each input. */
-    @GuardedBy("this")
-    private final Map<PlanNode, List<WeakReference<Object>>> applied = new WeakHashMap<>();
-
     CacheRegistry() {}
-
-    /**
-     * Returns the function that a new keyed dataset must use for a key or value function of the program. Cached pairs are
-     * found by the identity of their functions, and one lambda can define many datasets. These have the same rows only if it is
-     * pure, so an impure one gets a new identity from its second use on.
-     */
-    public <A, B> SerializableFunction<A, B> distinguish(PlanNode input, SerializableFunction<A, B> function) {
-        return isFirstUse(input, function) || Purity.isPure(function) ? function : new RepeatedFunction<>(function);
-    }
-
-    private synchronized boolean isFirstUse(PlanNode input, Object function) {
-        List<WeakReference<Object>> earlier = applied.computeIfAbsent(input, unknown -> new ArrayList<>());
-        earlier.removeIf(reference -> reference.refersTo(null));
-        return earlier.stream().noneMatch(reference -> reference.refersTo(function))
-                && earlier.add(new WeakReference<>(function));
-    }
 
     /** Returns the cache node of a dataset that is already persisted at this level. */
     public synchronized Optional<CacheNode> find(PlanNode dataset, StorageLevel level) {

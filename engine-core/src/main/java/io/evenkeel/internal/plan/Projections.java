@@ -9,7 +9,7 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
-import io.evenkeel.internal.lambda.RepeatedFunction;
+import io.evenkeel.internal.lambda.FunctionUse;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
@@ -202,8 +202,8 @@ public final class Projections {
             parts = List.of(pair.key(), pair.value());
         } else if (function instanceof ToPairs<?, ?, ?> pairs) {
             parts = List.of(pairs.key(), pairs.values());
-        } else if (function instanceof RepeatedFunction<?, ?> repeated) {
-            parts = List.of(repeated.function());
+        } else if (function instanceof FunctionUse<?, ?> use) {
+            parts = List.of(use.function());
         } else if (function instanceof Fold<?> fold) {
             parts = List.of(fold.function());
         } else {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
@@ -128,6 +129,32 @@ class CacheStatementTest {
         assertThat(calls.value()).isEqualTo(ROWS);
         assertThat(functions.value()).isEqualTo(2 * ROWS);
         assertThat(session.storage()).hasSize(1);
+    }
+
+    @Test
+    void cachedKeysDoNotServeOtherUsesOfTheirImpureFunction() {
+        LongAccumulator keys = session.longAccumulator("keys");
+        SerializableFunction<Long, Long> key = n -> {
+            keys.add(1);
+            return n % 10;
+        };
+        Dataset<Long> rows = session.range(0, ROWS);
+        KeyedDataset<Long, Long> keyed = rows.keyBy(key);
+        assertThat(keyed.cache().count()).isEqualTo(ROWS);
+        assertThat(keyed.groupByKey().count()).isEqualTo(10);
+        assertThat(keys.value()).isEqualTo(ROWS);
+
+        List<Dataset<?>> others = List.of(
+                rows.keyBy(key),
+                rows.groupBy(key),
+                rows.distinctBy(key),
+                rows.sortBy(key),
+                rows.semiJoin(rows, key, n -> n));
+        for (Dataset<?> other : others) {
+            long before = keys.value();
+            assertThat(other.collect()).isNotEmpty();
+            assertThat(keys.value() - before).as(other.explain()).isEqualTo(ROWS);
+        }
     }
 
     @Test
