@@ -28,7 +28,7 @@ final class Checkpoints {
             List<WrittenPart> parts = new ArrayList<>();
             session.<Object, WrittenPart>run(
                     node, CheckpointOutput.of(output), site, (partition, part) -> parts.add(part));
-            output.commit(parts, node.partitions());
+            output.commitCounted(parts, node.partitions(), List.of());
             return new SourceNode(
                     session.newNode(),
                     site,

@@ -24,7 +24,7 @@ final class ObjectFiles {
             rows.session.<Object, WrittenPart>run(
                     rows.node, CheckpointOutput.of(output), site, (partition, part) -> parts.add(part));
             positions.commitWith(Optional.of(output.location().uri().toString()));
-            output.commit(parts, rows.node.partitions(), positions.runs());
+            output.commitCounted(parts, rows.node.partitions(), positions.runs());
             positions.moveOn();
         } catch (RuntimeException | Error e) {
             output.abort(e);

@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputListing;
 import io.evenkeel.internal.format.file.OutputDirectory;
+import io.evenkeel.internal.format.file.PartCount;
 import io.evenkeel.internal.format.file.WrittenPart;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.storage.store.FilePath;
@@ -87,6 +88,7 @@ public final class CheckpointSource implements RowSource<Object> {
                     path + " is not a complete output of saveAsObjectFile or checkpoint: it has no "
                             + OutputDirectory.SUCCESS);
         }
+        PartCount.requireAll(directory, parts.size());
         return new CheckpointSource(directory, parts, null);
     }
 

@@ -109,9 +109,25 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
      *
      * @param parts the task results, one for each partition, in any order
      * @param partitions how many there are; they are numbered from 0
+     * @param marks the names of empty files that are committed with the parts, for which {@link #isMark} holds
+     */
+    void commitWithMarks(Collection<WrittenPart> parts, int partitions, List<String> marks);
+
+    /**
+     * Commits an output of named runs.
+     *
      * @param runs names that {@link #hasRun} finds in the output as soon as it is committed
      */
-    void commit(Collection<WrittenPart> parts, int partitions, List<String> runs);
+    default void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
+        commitWithMarks(parts, partitions, runs.stream().map(JobOutput::markOf).toList());
+    }
+
+    /** Commits the same output, and stores its {@link PartCount}. */
+    default void commitCounted(Collection<WrittenPart> parts, int partitions, List<String> runs) {
+        List<String> marks = new ArrayList<>(List.of(PartCount.markOf(partitions)));
+        runs.forEach(run -> marks.add(markOf(run)));
+        commitWithMarks(parts, partitions, marks);
+    }
 
     /** Commits an output without a named run. */
     default void commit(Collection<WrittenPart> parts, int partitions) {
@@ -143,6 +159,11 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
     /** Returns the name of the empty marker file that records which run wrote an output. */
     static String markOf(String run) {
         return "_run-" + run;
+    }
+
+    /** Returns whether a name is that of a marker file of a run or of a {@link PartCount}. */
+    static boolean isMark(String name) {
+        return name.startsWith(markOf("")) || PartCount.isMark(name);
     }
 
     /**

@@ -154,7 +154,7 @@ public final class OutputDirectory implements JobOutput {
 
     /** Commits after checking that each partition's file is as its task left it. */
     @Override
-    public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
+    public void commitWithMarks(Collection<WrittenPart> parts, int partitions, List<String> marks) {
         try {
             WrittenPart.requireAll(parts, partitions, location());
             for (WrittenPart part : parts) {
@@ -167,8 +167,8 @@ public final class OutputDirectory implements JobOutput {
             for (WrittenPart part : parts) {
                 spread(workingPath().resolve(part.fileName()));
             }
-            for (String run : runs) {
-                Files.createFile(workingPath().resolve(JobOutput.markOf(run)));
+            for (String mark : marks) {
+                Files.createFile(workingPath().resolve(mark));
             }
             Files.createFile(workingPath().resolve(SUCCESS));
             if (update == null) {

@@ -51,7 +51,7 @@ final class StoreCleanup {
 
     private static boolean isOwn(FilePath upload) {
         return PartNames.isOwn(upload.name())
-                || upload.name().startsWith(JobOutput.markOf(""))
+                || JobOutput.isMark(upload.name())
                 || upload.parent()
                         .filter(parent -> parent.name().equals(OutputDirectory.ATTEMPTS))
                         .isPresent();

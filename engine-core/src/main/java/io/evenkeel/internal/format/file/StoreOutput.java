@@ -142,12 +142,12 @@ final class StoreOutput implements JobOutput {
     }
 
     @Override
-    public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
+    public void commitWithMarks(Collection<WrittenPart> parts, int partitions, List<String> marks) {
         WrittenPart.requireAll(parts, partitions, output);
         try {
             requireRegistered();
             protocol.announce(job);
-            CommitManifest manifest = manifest(parts, runs);
+            CommitManifest manifest = manifest(parts, marks);
             requireRegistered();
             isInDoubt = true;
             boolean hasWon = protocol.commit(job, manifest) || hasPublishedAny(manifest);
@@ -170,7 +170,7 @@ final class StoreOutput implements JobOutput {
         }
     }
 
-    private CommitManifest manifest(Collection<WrittenPart> parts, List<String> runs) throws IOException {
+    private CommitManifest manifest(Collection<WrittenPart> parts, List<String> marks) throws IOException {
         for (StorePath table : StoreTrees.tablesAbove(output)) {
             excludeVisibleCommits(table);
         }
@@ -182,10 +182,10 @@ final class StoreOutput implements JobOutput {
                         output,
                         files.stream().map(file -> FilePath.of(file.place())).toList(),
                         PartitionTypes.of(parts));
-        for (String run : runs) {
-            NewFile name = output.store().create(output, JobOutput.markOf(run));
-            name.close();
-            files.add(name.pending());
+        for (String name : marks) {
+            NewFile marker = output.store().create(output, name);
+            marker.close();
+            files.add(marker.pending());
         }
         return new CommitManifest(output, replaced, files, update != null);
     }

@@ -8,6 +8,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.JobOutput;
+import io.evenkeel.internal.format.file.PartCount;
 import io.evenkeel.internal.format.file.RowFormat;
 import io.evenkeel.internal.format.file.WrittenPart;
 import io.evenkeel.internal.record.IteratorRecords;
@@ -62,6 +63,21 @@ class StoreOutputTest {
                 .map(FileStatus::path)
                 .map(FilePath::name)
                 .toList();
+    }
+
+    @Test
+    void thePartCountIsCommittedWithTheParts() throws Exception {
+        JobOutput output = JobOutput.prepare(OUTPUT, false, List.of());
+        WrittenPart part = output.writer(FORMAT, Compression.NONE)
+                .run(new IteratorRecords<>(List.<Object>of("a").iterator()), new RecordedTask(0, 0));
+        output.commitCounted(List.of(part), 1, List.of("first"));
+        assertThat(names()).containsExactly("_SUCCESS", "_parts-1", "_run-first", "part-00000");
+        assertThat(read()).containsExactly("a");
+        PartCount.requireAll(output.location(), 0);
+
+        store.deleteFiles(output.location(), List.of(output.location().resolve("part-00000")));
+        assertThatThrownBy(() -> PartCount.requireAll(output.location(), 0))
+                .hasMessageContaining("part-00000 is missing");
     }
 
     @Test

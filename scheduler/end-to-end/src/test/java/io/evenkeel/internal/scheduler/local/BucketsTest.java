@@ -105,6 +105,7 @@ class BucketsTest {
                     .isInstanceOf(EngineException.class)
                     .hasMessageContaining("belongs in bucket");
             Files.delete(directory.resolve("pairs/part-00002"));
+            Files.delete(directory.resolve("pairs/_parts-3"));
             assertThatThrownBy(() -> session.readBucketed(path("pairs")).count())
                     .isInstanceOf(EngineException.class)
                     .hasMessageContaining("belongs in bucket");

@@ -194,6 +194,28 @@ class FileFormatsTest {
     }
 
     @Test
+    void aMissingLastObjectFileIsAnError() throws IOException {
+        try (TestCluster cluster = cluster()) {
+            EngineSession session = cluster.session();
+            Dataset<Long> rows = session.range(0, 100).repartition(3);
+            rows.saveAsObjectFile(path("objects"));
+            rows.checkpoint(path("checkpoint"));
+            rows.keyBy(n -> n).saveBucketed(path("buckets"), 3);
+            for (String name : List.of("objects", "checkpoint", "buckets")) {
+                long inTwo = session.objectFile(path(name) + "/part-0000[01]").count();
+                Files.delete(directory.resolve(name).resolve("part-00002"));
+                for (String input : List.of(path(name), path(name) + "/part-*")) {
+                    assertThatThrownBy(() -> session.objectFile(input))
+                            .isInstanceOf(EngineException.class)
+                            .hasMessageContainingAll("3 parts", "part-00002 is missing");
+                }
+                Files.delete(directory.resolve(name).resolve("_parts-3"));
+                assertThat(session.objectFile(path(name)).count()).isEqualTo(inTwo);
+            }
+        }
+    }
+
+    @Test
     void whatIsNoObjectFileIsNamed() throws IOException {
         Path part = directory.resolve("objects/part-00002");
         try (TestCluster cluster = cluster()) {
