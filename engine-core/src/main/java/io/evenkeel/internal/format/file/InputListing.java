@@ -80,7 +80,7 @@ public final class InputListing {
                 addNamed(named);
                 return;
             }
-            Collection<FileStatus> matches = new PathPattern(element, commits).matches();
+            Collection<FileStatus> matches = PathPattern.matches(element, commits);
             if (matches.isEmpty()) {
                 throw notFound("nothing matches", element);
             }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * A path with wildcards: {@code *}, {@code ?} and {@code [a-z]} within a name, {@code {one,two}} anywhere, a backslash
  * that escapes the next character. A wildcard at the start of a name does not match names that start with {@code _} or
- * {@code .}. In a {@code file:} URI, a percent-encoded character stands for itself. Confined to one thread.
+ * {@code .}. Confined to one thread.
  */
 final class PathPattern {
 
@@ -34,14 +34,27 @@ final class PathPattern {
     private final List<String> alternatives;
     private final UnfinishedCommits commits;
 
-    PathPattern(String pattern, UnfinishedCommits commits) {
+    private PathPattern(String pattern, UnfinishedCommits commits) {
         this.commits = commits;
-        alternatives = expand(pattern.startsWith("file:/") ? ofFileUri(pattern) : pattern);
+        alternatives = expand(pattern);
     }
 
-    /** Returns the pattern of local paths. It is not parsed as a URI, in which wildcards are illegal or start a query. */
-    private static String ofFileUri(String uri) {
-        return ESCAPE.matcher(uri.replaceFirst("file:/+", "/"))
+    /**
+     * Returns the files and directories that a pattern matches. A {@code file:} URI is percent-decoded only if it matches
+     * nothing as it is, because the names of partition directories contain such escapes themselves.
+     */
+    static Collection<FileStatus> matches(String pattern, UnfinishedCommits commits) throws IOException {
+        if (!pattern.startsWith("file:/")) {
+            return new PathPattern(pattern, commits).matches();
+        }
+        String local = pattern.replaceFirst("file:/+", "/");
+        Collection<FileStatus> found = new PathPattern(local, commits).matches();
+        return found.isEmpty() ? new PathPattern(decoded(local), commits).matches() : found;
+    }
+
+    /** Decodes a pattern. It is not parsed as a URI, in which wildcards are illegal or start a query. */
+    private static String decoded(String pattern) {
+        return ESCAPE.matcher(pattern)
                 .replaceAll(escape ->
                         Matcher.quoteReplacement(escape.group(1) == null ? escape.group() : literal(escape.group(1))));
     }
@@ -57,7 +70,7 @@ final class PathPattern {
     }
 
     /** Returns the distinct existing matches, sorted by name. */
-    Collection<FileStatus> matches() throws IOException {
+    private Collection<FileStatus> matches() throws IOException {
         Map<FilePath, FileStatus> found = new TreeMap<>();
         for (String alternative : alternatives) {
             Matcher store = STORE.matcher(alternative);

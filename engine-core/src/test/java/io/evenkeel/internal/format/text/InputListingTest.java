@@ -112,6 +112,13 @@ class InputListingTest {
     }
 
     @Test
+    void aPatternThatMatchesAsItIsIsNotDecoded() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("at 10%3A00")).resolve("a.txt"), "escaped\n");
+        assertThat(read("file:" + directory + "/at 10%3A00/*")).containsExactly("escaped");
+        assertThat(read("file:" + directory + "/at%2010%253A00/*")).containsExactly("escaped");
+    }
+
+    @Test
     void otherPlacesNeedAModule() {
         for (String input : List.of("s3a://bucket/x", "gs://bucket/*.csv", "s3://bucket/{a,b}/c.txt,x")) {
             assertFails(input, ErrorCode.INVALID_ARGUMENT, "evenkeel-io-hadoop", "docs/stores.md");
