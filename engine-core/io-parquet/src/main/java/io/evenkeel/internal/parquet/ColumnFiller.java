@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.NumberedValues;
 import io.evenkeel.internal.format.scan.Quoting;
@@ -37,6 +38,7 @@ final class ColumnFiller {
     private final Class<?> unboxed;
     private final boolean isPrimitive;
     private final boolean isCopied;
+    private final boolean isConverted;
 
     private final ScalarConverter converter;
     private @Nullable Object last;
@@ -68,12 +70,14 @@ final class ColumnFiller {
 
     /**
      * @param type the class of the component's values, or of its list elements
+     * @param isConverted whether the values are converted to the component's declared type
      * @param parentLevel the definition level from which the enclosing row is not null
      * @param level that of a value that is not null
      */
     ColumnFiller(
-            ScalarReading reading, Property component, Class<?> type, PageValues pages, int parentLevel, int level) {
+            ScalarReading reading, Property component, Class<?> type, boolean isConverted, PageValues pages, int parentLevel, int level) {
         this.isPrimitive = type.isPrimitive();
+        this.isConverted = isConverted;
         this.reading = reading;
         this.physical = reading.projection().getPrimitiveTypeName();
         this.component = component;
@@ -230,7 +234,7 @@ final class ColumnFiller {
                         : into.parse(words, dictionary, id, id + 1, position - id) > id)) {
             return true;
         }
-        Object value = isNull ? null : value(dictionary, id);
+        Object value = isNull ? declared(null) : value(dictionary, id);
         if (value != ValueParser.REFUSED) {
             into.set(position, value);
         }
@@ -284,12 +288,21 @@ final class ColumnFiller {
         }
     }
 
+    private @Nullable Object declared(@Nullable Object stored) {
+        try {
+            return isConverted ? component.fromStored(stored) : stored;
+        } catch (RowCreationException e) {
+            refusal = new BadValueException("", e.reason());
+            return ValueParser.REFUSED;
+        }
+    }
+
     private @Nullable Object value(Slices of, int index) {
         byte[] bytes = of.bytes();
         int start = of.starts()[index];
         int length = of.lengths()[index];
         if (length == Slices.ABSENT) {
-            return null;
+            return declared(null);
         }
         long word = Words.get(bytes, start);
         try {
@@ -302,7 +315,7 @@ final class ColumnFiller {
                 case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
                     converter.addBinary(Binary.fromReusedByteArray(bytes, start, length));
             }
-            return last;
+            return declared(last);
         } catch (RuntimeException e) {
             refusal = e;
             return ValueParser.REFUSED;

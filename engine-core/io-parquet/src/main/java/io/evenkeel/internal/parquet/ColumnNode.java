@@ -126,7 +126,9 @@ final class ColumnNode {
                                     column.property(i),
                                     isInList));
         }
-        return !isConverted && (reading instanceof ScalarReading || reading instanceof FixedReading);
+        return reading instanceof ScalarReading
+                ? !(isConverted && isInList)
+                : reading instanceof FixedReading && !isConverted;
     }
 
     /** Starts a row group. A chunk is opened when its first value is needed. */
@@ -188,6 +190,11 @@ final class ColumnNode {
         return bytes;
     }
 
+    /** Returns whether it is a single value that is declared as another type than it is stored as, such as an optional. */
+    boolean isConverted() {
+        return !isInList && !property.mapping().isIdentity();
+    }
+
     ColumnReading reading() {
         return reading;
     }
@@ -211,7 +218,7 @@ final class ColumnNode {
         if (reading instanceof ScalarReading scalar) {
             filler = filler != null
                     ? filler
-                    : new ColumnFiller(scalar, property, type.javaClass(), newValues(pages), parentLevel, level);
+                    : new ColumnFiller(scalar, property, type.javaClass(), isConverted(), newValues(pages), parentLevel, level);
             if (!isOpen) {
                 filler.begin(plainChunk());
                 isOpen = true;

@@ -97,7 +97,7 @@ final class ScanStatistics {
         Map<ComponentWriter, Tested> tested = new HashMap<>();
         Map<ComponentWriter, ValueRange> others = new HashMap<>();
         columns.forEach((writer, column) -> {
-            if (column.reading() instanceof ScalarReading scalar) {
+            if (column.reading() instanceof ScalarReading scalar && !column.isConverted()) {
                 Class<?> type = column.property().type().javaClass();
                 tested.put(writer, new Tested(column.chunk(), scalar, LogicalType.of(type)));
             } else {
