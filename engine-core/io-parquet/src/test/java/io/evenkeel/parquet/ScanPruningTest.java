@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import java.util.stream.LongStream;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,6 +93,17 @@ class ScanPruningTest {
                         .mapPartitions(partition -> partition)
                         .reduce(Long::sum))
                 .contains(SUM));
+    }
+
+    @Test
+    void numberedRowsHaveTheColumnsThatAreReadLater() {
+        assertPruned(rows -> assertThat(rows.zipWithIndex()
+                        .map(row -> row.key().digit() * row.value())
+                        .reduce(Long::sum))
+                .contains(LongStream.range(0, ROWS).map(n -> n % 10 * n).sum()));
+        read(session -> assertThat(scan(session).zipWithUniqueId().collect())
+                .hasSize(ROWS)
+                .noneMatch(row -> row.key().noise() == 0));
     }
 
     @Test

@@ -33,6 +33,11 @@ public final class FunctionReads {
                 .read(PartsRead.ALL);
     }
 
+    /** Analyses a function of a number and a row. */
+    public static Analysis ofNumbered(Object function) {
+        return add(function, new Computed(Long.class));
+    }
+
     /** Returns what a function that adds a row to an accumulator of any class reads of the row. */
     public static PartsRead ofAdd(Object add) {
         return add(add, Computed.UNKNOWN).read(PartsRead.ALL);

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiFunction;
@@ -81,7 +83,11 @@ public final class NumberOperator<I, O> implements Operator<I, O> {
 
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
-            boolean toTheEnd = input.forEachRemaining(row -> sink.accept(numbered(row)));
+            Sink<I> numbering = row -> sink.accept(numbered(row));
+            boolean toTheEnd = input.forEachRemaining(RowWiseSink.reading(
+                    numbering,
+                    () -> FunctionReads.ofNumbered(function)
+                            .read(RowWiseSink.of(sink).partsRead())));
             if (toTheEnd) {
                 atEnd();
             }

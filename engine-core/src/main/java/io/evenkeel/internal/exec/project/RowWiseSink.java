@@ -56,7 +56,12 @@ public final class RowWiseSink implements ColumnSink {
 
     /** Returns a sink that only declares the parts that are read, for {@code Records.declareReader}. */
     public static ColumnSink reading(PartsRead parts) {
-        return new RowWiseSink(row -> false, reads -> reads.both(null, parts), () -> parts, null);
+        return reading(row -> false, () -> parts);
+    }
+
+    /** Adapts a sink that reads only some parts of each row, so that a scan can prune the others. */
+    public static ColumnSink reading(Sink<?> sink, Supplier<PartsRead> parts) {
+        return new RowWiseSink(sink, reads -> reads.both(null, parts.get()), parts, null);
     }
 
     /** Adapts a sink that ignores the rows that a filter rejects, so that a scan need not decode all their columns. */
