@@ -86,12 +86,7 @@ public final class DecimalLineage {
         if (operator instanceof MapOperator<?, ?> map) {
             return applied(map.function(), input);
         }
-        boolean keepsRows = operator instanceof FilterOperator
-                || operator instanceof SampleOperator
-                || operator instanceof LimitOperator
-                || operator instanceof TopOperator
-                || operator instanceof NameOperator;
-        return keepsRows ? input : DecimalTypes.NONE;
+        return operator.selectsRows() ? input : DecimalTypes.NONE;
     }
 
     /** @param sides the pairs of key and value of each input */

@@ -243,13 +243,7 @@ public final class SchemaLineage {
         } else if (operator instanceof ContentOperator) {
             return Known.ofPair(List.of(), input.own());
         }
-        boolean passesRows = operator instanceof FilterOperator
-                || operator instanceof LimitOperator
-                || operator instanceof TopOperator
-                || operator instanceof SampleOperator
-                || operator instanceof ResampleOperator
-                || operator instanceof NameOperator;
-        return passesRows ? input : Known.NOTHING;
+        return operator.selectsRows() ? input : Known.NOTHING;
     }
 
     private Known applied(SerializableFunction<?, ?> function, Known input) {

@@ -73,6 +73,11 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Returns whether every output row is an unchanged input row, so that the output has the type of the input. */
+    default boolean selectsRows() {
+        return forwardsRows();
+    }
+
     /** Returns the parts of its input rows that are needed if the given parts of its output rows are. */
     default PartsRead partsRead(PartsRead ofOutput) {
         return forwardsRows() ? ofOutput : PartsRead.ALL;

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 public record ResampleOperator<T>(double fraction, long seed, RowOffsets offsets) implements DrawingOperator<T, T> {
 
     @Override
+    public boolean selectsRows() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "sample with replacement";
     }

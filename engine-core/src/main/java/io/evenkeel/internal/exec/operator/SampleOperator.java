@@ -14,6 +14,11 @@ public record SampleOperator<T>(String name, double from, double to, long seed, 
         implements DrawingOperator<T, T> {
 
     @Override
+    public boolean selectsRows() {
+        return true;
+    }
+
+    @Override
     public boolean isBuiltInPure() {
         return true;
     }

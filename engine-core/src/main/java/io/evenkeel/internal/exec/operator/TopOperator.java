@@ -17,6 +17,11 @@ public record TopOperator(int count, Comparator<Object> order)
         implements Operator<Pair<Object, Object>, Pair<Object, Object>> {
 
     @Override
+    public boolean selectsRows() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "top " + count;
     }
