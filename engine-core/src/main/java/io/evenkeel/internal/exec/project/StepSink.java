@@ -60,10 +60,13 @@ public abstract sealed class StepSink implements ColumnSink {
             return columns.push(this);
         }
         ColumnRows computed = computing == null ? null : computing.apply(columns);
-        computing = computed == null ? null : computing;
         if (computed != null) {
-            return next.acceptAll(computed);
+            int taken = next.acceptAll(computed);
+            // The source passes on singly the rows that were declined, so the function would run twice for all others too.
+            computing = taken == 0 ? null : computing;
+            return taken;
         }
+        computing = null;
         return next.acceptAll(
                 prefilter == null ? columns.with(columns.columns(), after, given) : prefilter.apply(columns));
     }
