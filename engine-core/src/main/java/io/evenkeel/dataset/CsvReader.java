@@ -85,8 +85,8 @@ public final class CsvReader {
     }
 
     /**
-     * Sets the field delimiter. By default it is detected from the first rows of each file, among comma, semicolon, tab
-     * and {@code |}.
+     * Sets the field delimiter. By default it is detected from the first rows of each file, among comma, semicolon,
+     * tab, {@code |} and Hive's character 1.
      */
     public CsvReader separator(char separator) {
         return with(options.withSeparator(separator));

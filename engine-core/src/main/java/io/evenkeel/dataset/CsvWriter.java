@@ -121,7 +121,7 @@ public final class CsvWriter<T> {
     }
 
     /**
-     * Keeps spreadsheets from evaluating fields as formulas: a field or column name that starts with {@code =},
+     * Prevents formula injection in spreadsheets: a field or column name that starts with {@code =},
      * {@code +}, {@code -}, {@code @}, a tab or a carriage return gets a leading apostrophe, unless it is a negative
      * number. Other readers see the apostrophe as part of the value.
      */
@@ -148,7 +148,7 @@ public final class CsvWriter<T> {
         save.run(CsvFormat.ofRecords(type, save.partitionColumns(), look), site);
     }
 
-    /** Runs the job that writes the columns that {@link Dataset#toRows()} gives the rows. */
+    /** Runs the job that writes the columns of {@link Dataset#toRows()}. */
     public void saveRecords() {
         FileSave<Row> converted = save.withRows(save.rows().toRows());
         RowClass columns = RowClass.of(converted.rows().schema());

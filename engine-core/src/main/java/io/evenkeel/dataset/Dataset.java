@@ -197,7 +197,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     }
 
     /**
-     * Divides the rows into ordered partitions for window functions. Keys are compared as in {@link KeyedDataset}.
+     * Divides the rows into ordered partitions for window functions. Keys are compared as in SQL.
      * Example: {@code sales.window(Sale::shop, ascending(Sale::day)).select(rank(), Ranked::new)}.
      */
     public WindowedDataset<T> window(SerializableFunction<? super T, ?> key, Ordering<? super T> order) {
@@ -492,7 +492,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
                 exchange(site, Projections.untyped(key), SameValue.function(), spread));
     }
 
-    /** Returns the columns that {@link #toRows()} gives the rows. Computes the first rows if the plan does not show them. */
+    /** Returns the schema of {@link #toRows()}. Computes the first rows if the plan does not show them. */
     public Schema schema() {
         return RowConversions.schema(this, CallSites.of("schema"));
     }
@@ -569,8 +569,8 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     }
 
     /**
-     * Calls {@link #persist} with {@link StorageLevel#MEMORY_ONLY}: rows are cached as objects in memory, and
-     * partitions that do not fit are recomputed.
+     * Calls {@link #persist} with {@link StorageLevel#MEMORY_ONLY}: rows are cached in memory, as columns or objects,
+     * and partitions that do not fit are recomputed.
      */
     public Dataset<T> cache() {
         return new Dataset<>(session, persisted(CallSites.of("cache"), StorageLevel.MEMORY_ONLY));
@@ -582,7 +582,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
      * (evicted from a level without disk, on a dead executor, in a corrupt file) are recomputed. They are removed by
      * {@link #unpersist}, or when no dataset that could read them is reachable.
      *
-     * <p>Levels that are not {@code _SER} cache the row objects themselves, so functions must neither modify their
+     * <p>Levels that are not {@code _SER} may cache the row objects themselves, so functions must neither modify their
      * input rows nor reuse one mutable object for several output rows.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if {@code persist} returned this dataset for

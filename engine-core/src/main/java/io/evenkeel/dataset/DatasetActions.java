@@ -352,7 +352,7 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
         return onlyRow(smallest(site, 1, (left, right) -> order.compare(right, left)));
     }
 
-    /** A row that is null gives an empty result, as it does in {@link #reduce}. */
+    /** A row that is null yields an empty result, as it does in {@link #reduce}. */
     private static <T> Optional<T> onlyRow(List<T> rows) {
         return rows.isEmpty() ? Optional.empty() : Optional.ofNullable(rows.get(0));
     }

@@ -449,7 +449,7 @@ public final class EngineSession implements AutoCloseable {
         if (found == null) {
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
-                    site + ": nothing on the class path handles skew; add evenkeel-skew-handlers to it");
+                    site + ": no module on the class path handles skew; add evenkeel-skew-handlers to it");
         }
         return found;
     }

@@ -124,7 +124,7 @@ public final class JdbcWriter<T> {
         });
     }
 
-    /** Works like {@link #insert(String, Class)} for the columns that {@link Dataset#toRows()} gives the rows. */
+    /** Works like {@link #insert(String, Class)} with the columns of {@link Dataset#toRows()}. */
     public long insert(String table) {
         Dataset<Row> converted = rows.toRows();
         RowClass columns = RowClass.of(converted.schema());

@@ -113,7 +113,7 @@ public final class JsonWriter<T> {
         run(type, CallSites.of("saveRecords"));
     }
 
-    /** Works like {@link #saveRecords(Class)} for the columns that {@link Dataset#toRows()} gives the rows. */
+    /** Works like {@link #saveRecords(Class)} with the columns of {@link Dataset#toRows()}. */
     public void saveRecords() {
         FileSave<Row> converted = save.withRows(save.rows().toRows());
         DataFormat.JSON.requireWritable(RowClass.of(converted.rows().schema()), save.partitionColumns());

@@ -120,7 +120,8 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /**
      * Returns the key or value function for a dataset that the program can cache. Cached pairs are found by the identity of
-     * their functions. Two uses of a function give the same rows only if it is pure, so an impure one gets a new identity.
+     * their functions. Two uses of a function return the same rows only if it is pure, so an impure one gets a new
+     * identity.
      */
     static <A, B> SerializableFunction<A, B> distinguished(SerializableFunction<?, ?> function) {
         return Projections.untyped(Purity.isPure(function) ? function : new FunctionUse<>(function));

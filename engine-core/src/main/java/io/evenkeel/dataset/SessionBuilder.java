@@ -205,7 +205,7 @@ public final class SessionBuilder {
         }
         throw new EngineException(
                 ErrorCode.INVALID_CONFIGURATION,
-                "nothing on the class path runs jobs on " + master
+                "no module on the class path runs jobs on " + master
                         + (master.isSpark()
                                 ? "; start the program with bin/evenkeel submit --master " + master
                                         + ", or add the module evenkeel-spark-runner to a program that spark-submit"

@@ -96,7 +96,7 @@ public sealed interface SkewStep {
 
     private static void requirePositive(String what, int number) {
         if (number < 1) {
-            throw new IllegalArgumentException("needs at least one of " + what + ", not " + number);
+            throw new IllegalArgumentException("the number of " + what + " must be at least 1, not " + number);
         }
     }
 

@@ -95,7 +95,7 @@ public final class WindowFunctions {
 
     /**
      * Aggregates the rows of a frame, in their order. For an empty frame a count is 0, and other results are null.
-     * Example: {@code over(avg(Sale::amount), rowsBetween(-6, 0))}.
+     * Example: {@code over(average(Sale::amount), rowsBetween(-6, 0))}.
      */
     @SuppressWarnings("NullAway") // the result of an empty frame may be null
     public static <T, R> WindowFunction<T, R> over(Aggregator<T, R> aggregator, Frame frame) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * computes window functions in one pass, and passes each row with their results to a function. Example:
  *
  * <pre>{@code
- * sales.window(Sale::shop, ascending(Sale::day)).select(rank(), running(sum(Sale::amount)), Ranked::new)
+ * sales.window(Sale::shop, ascending(Sale::day)).select(rank(), running(sumLong(Sale::amount)), Ranked::new)
  * }</pre>
  *
  * <p>A partition may exceed memory, and a hot one is split across tasks. Peers keep the order of the input if it has a

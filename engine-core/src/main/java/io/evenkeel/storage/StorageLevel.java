@@ -50,7 +50,7 @@ public enum StorageLevel {
         return offHeap;
     }
 
-    /** Returns whether rows are cached in memory as objects instead of in serialized form. */
+    /** Returns whether rows are cached in memory as columns or objects instead of in serialized form. */
     public boolean isDeserialized() {
         return deserialized;
     }

@@ -22,9 +22,9 @@ public final class IcebergCatalog {
     /**
      * Describes a catalog by Iceberg's own properties, as Spark has them below {@code spark.sql.catalog.NAME}.
      *
-     * @param name the name under which a JDBC catalog keeps its tables
+     * @param name the name under which a JDBC catalog stores its tables
      * @param properties {@code type} ({@code rest}, {@code jdbc} or {@code hadoop}) or {@code catalog-impl}, and
-     *     those that it takes, such as {@code uri} and {@code warehouse}
+     *     those that it accepts, such as {@code uri} and {@code warehouse}
      */
     public static IcebergCatalog of(String name, Map<String, String> properties) {
         if (!properties.containsKey("type") && !properties.containsKey("catalog-impl")) {

@@ -33,7 +33,7 @@ public record CodecSettings(
             .withAliases(Alias.of("spark.serializer")
                     .ignoring(
                             "(?!org\\.apache\\.spark\\.serializer\\.(Kryo|Java)Serializer).+\\..+",
-                            "Kryo takes what no codec covers"));
+                            "Kryo encodes what no codec covers"));
 
     public static final Setting<Boolean> KRYO_REGISTRATION_REQUIRED = Setting.flag(
                     "evenkeel.kryo.registrationRequired",

@@ -32,7 +32,7 @@ public final class TemplateClass {
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new LinkageError("a copy of " + template.getName() + " can't be made", e);
+            throw new LinkageError("a copy of " + template.getName() + " can't be defined", e);
         }
     }
 

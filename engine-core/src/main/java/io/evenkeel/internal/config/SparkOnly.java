@@ -16,7 +16,7 @@ public final class SparkOnly {
 
     /** The advice for a name that neither this engine nor the table knows. */
     static final String UNHEARD_OF =
-            "no such setting is known; give a program its own settings as arguments or system properties";
+            "no such setting is known; pass a program's own settings as arguments or system properties";
 
     private static final String ALL_THAT_BEGIN_SO = "*";
 

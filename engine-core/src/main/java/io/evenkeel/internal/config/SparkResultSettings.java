@@ -160,13 +160,13 @@ public final class SparkResultSettings {
                     "sql.files.ignoreInvalidPartitionPaths",
                     "false",
                     Use.BAD_INPUT,
-                    "a subdirectory that is no partition fails the job; select the partitions with a pattern"),
+                    "a non-partition subdirectory fails the job; select the partitions with a pattern"),
             rule(
                     "hadoop.mapreduce.input.fileinputformat.input.dir.recursive hadoop.mapred.input.dir.recursive"
                             + " hadoop.mapreduce.input.fileinputformat.input.dir.nonrecursive.ignore.subdirs",
                     "false",
                     Use.BAD_INPUT,
-                    "a subdirectory that is no partition fails the job; select files with a pattern"),
+                    "a non-partition subdirectory fails the job; select files with a pattern"),
             rule(
                     "sql.legacy.timeParserPolicy",
                     "CORRECTED|EXCEPTION",

@@ -53,7 +53,7 @@ public final class NewProject implements Command {
 
           <repositories>
             <repository>
-              <!-- Came with bin/evenkeel. Others who build this need it there too, or in a repository of theirs. -->
+              <!-- Part of the Evenkeel archive. Other machines need it at this path, or a mirror of it. -->
               <id>evenkeel</id>
               <url>URL</url>
             </repository>

@@ -77,7 +77,8 @@ final class ApplicationJar {
             String name = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
             if (name == null) {
                 throw notFound(
-                        "the manifest of " + jar + " names no main class: give it with " + CommandGrammar.CLASS, null);
+                        "the manifest of " + jar + " names no main class: specify it with " + CommandGrammar.CLASS,
+                        null);
             }
             return name.strip();
         } catch (IOException e) {

@@ -23,7 +23,7 @@ enum SparkFlag {
     PRINCIPAL("--principal", "NAME", "log in with kinit first: its ticket is used"),
     KEYTAB("--keytab", "FILE", "log in with kinit -kt FILE first: its ticket is used"),
     PY_FILES("--py-files", "FILES", "programs are in Java or another language of the JVM"),
-    ARCHIVES("--archives", "FILES", "extract them first, and give the program their path as an argument"),
+    ARCHIVES("--archives", "FILES", "extract them first, and pass their path to the program"),
     REMOTE("--remote", "URL", "there is no server to connect to: leave it out, and the program runs here"),
     KILL("--kill", "ID", "a program ends with its process: press Ctrl-C, or use kill with the process id"),
     STATUS("--status", "ID", "submit waits for the program: its exit code reports the outcome"),
@@ -31,7 +31,7 @@ enum SparkFlag {
     EXTRA_PROPERTIES_FILE(
             "--extra-properties-file",
             "FILE",
-            "put its lines into the file of --properties-file, or give them with --conf"),
+            "put its lines into the file of --properties-file, or pass them with --conf"),
     USAGE_ERROR("--usage-error", "", "--help lists the supported flags");
 
     private final String flag;

@@ -125,7 +125,7 @@ final class ApplicationJarTest {
                 .pack("app.jar");
         Path broken = Files.writeString(directory.resolve("broken.jar"), "no zip");
 
-        notFound("names no main class: give it with --class", jar.toString());
+        notFound("names no main class: specify it with --class", jar.toString());
         notFound("no class app.Mian", "--class", "app.Mian", jar.toString());
         assertThat(launcher.err()).contains("nearest class there is app.Main");
         notFound("has a method main, but not 'public static", "--class", "app.Plain", jar.toString());

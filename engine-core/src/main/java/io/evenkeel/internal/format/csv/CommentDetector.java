@@ -64,7 +64,7 @@ final class CommentDetector {
                 head.name() + " starts with " + comments.size() + (comments.size() == 1 ? " line" : " lines")
                         + " beginning with '#'. To skip all comments, use " + CsvProblems.COMMENT_OPTION
                         + "; to skip only these, skipLines(" + comments.size() + ") or --skip-lines " + comments.size()
-                        + "; if one of them is the header, give the number of lines above it");
+                        + "; if one of them is the header, skip only the lines above it");
     }
 
     /**

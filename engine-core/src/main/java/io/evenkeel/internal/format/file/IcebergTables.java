@@ -51,7 +51,8 @@ final class IcebergTables {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     input + " belongs to the Apache Iceberg table " + root
-                            + ", which keeps files with replaced or deleted rows. Read the table with IcebergTables.read(…)"
+                            + ", which has files with replaced or deleted rows. Read the table with"
+                            + " IcebergTables.read(…)"
                             + " and write it with IcebergTables.write(…), of the module evenkeel-io-iceberg");
         }
     }

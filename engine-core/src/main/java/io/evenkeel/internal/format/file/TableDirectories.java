@@ -100,7 +100,7 @@ final class TableDirectories {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     directory + " is a table of " + (isDelta ? "Delta Lake" : "Apache Hudi")
-                            + ", which keeps files with rows that were replaced or deleted; only its log, in " + name
+                            + ", which has files with rows that were replaced or deleted; only its log, in " + name
                             + ", identifies them. " + advice);
         }
     }

@@ -113,8 +113,9 @@ record JdbcOutput<T>(
             throw new EngineException(
                     ErrorCode.OUTPUT_NOT_WRITABLE,
                     "the run cannot be resumed: partition " + partition + " has other rows now than it has written."
-                            + " Going on could lose or duplicate rows. A function, a broadcast value, a reader's option or the"
-                            + " input of a localCheckpoint may have changed, or a value such as a random number or a sum of doubles. "
+                            + " Resuming could lose or duplicate rows. A function, a broadcast value, a reader's"
+                            + " option or the input of a localCheckpoint may have changed, or a value such as a random"
+                            + " number or a sum of doubles. "
                             + ledger.resetAdvice());
         }
     }

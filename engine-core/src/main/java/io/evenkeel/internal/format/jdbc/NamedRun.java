@@ -166,7 +166,7 @@ final class NamedRun {
             throw refused(state + "and its rows may differ when they are recomputed, because of " + changing.get());
         }
         if (!RunNote.PLAN.find(parts).equals(Optional.of(RunNote.kept(plan)))) {
-            throw refused(state + "and its rows are computed in another way now, or from other input");
+            throw refused(state + "and its rows now come from another plan or from other input");
         }
         if (RunNote.SPLITS
                 .find(parts)

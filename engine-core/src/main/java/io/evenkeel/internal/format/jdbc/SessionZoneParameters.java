@@ -184,14 +184,15 @@ final class SessionZoneParameters implements InvocationHandler {
         if (isUncertain) {
             return new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the engine cannot tell whether to convert the time in parameter " + place
+                    "the engine cannot determine whether to convert the time in parameter " + place
                             + ", because the database of a"
                             + " query of this session cannot be reached. Try again, or call zone(...) on the writer to store"
                             + " instants. Or give the database session and the JVM the same zone");
         }
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                "the engine cannot tell whether parameter " + place + " is for a TIMESTAMP column, where it would be"
+                "the engine cannot determine whether parameter " + place
+                        + " is for a TIMESTAMP column, where it would be"
                         + " shifted because the session has another time zone. For a TIMESTAMP, write FROM_UNIXTIME(?) and bind"
                         + " epoch seconds; for a DATETIME, bind a String. Or give the session and the JVM the same zone");
     }
@@ -199,7 +200,7 @@ final class SessionZoneParameters implements InvocationHandler {
     private static EngineException unknownZone(int place) {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                "the engine cannot tell the time zone of the LocalDateTime in parameter " + place
+                "the engine cannot determine the time zone of the LocalDateTime in parameter " + place
                         + ", which is for a TIMESTAMP column, because the session's zone is not the JVM's. Set it with zone(...)"
                         + " on the writer; for times that the engine has read, that is ZoneId.systemDefault()");
     }

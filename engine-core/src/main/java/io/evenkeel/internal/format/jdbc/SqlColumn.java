@@ -130,7 +130,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         if (columns.stream().filter(other -> other.name.equals(name)).count() > 1) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the query gives several columns named '" + name
+                    "the query returns several columns named '" + name
                             + "'; select only one of them, or rename them with AS");
         }
     }

@@ -76,8 +76,8 @@ public final class RowPredicate {
         public int sides(Object other) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "column '" + column
-                            + "' has an object or a list; it is no single value, and can't be compared with " + other);
+                    "column '" + column + "' has an object or a list; it is not a scalar, and can't be compared with "
+                            + other);
         }
 
         @Override

@@ -41,7 +41,7 @@ public record TextOptions(
                 && !TextCharsets.hasAsciiLines(Charset.forName(charsetName))) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "invalid bytes can't be kept in " + charsetName + "; replace or refuse them");
+                    "invalid bytes can't be preserved in " + charsetName + "; use the mode 'replace' or 'refuse'");
         }
         if (minPartitions < 1 || minSplitBytes < 1 || maxSplitBytes < 1 || maxLineBytes < 1) {
             throw new EngineException(

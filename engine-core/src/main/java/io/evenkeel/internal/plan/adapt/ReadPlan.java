@@ -106,9 +106,9 @@ public record ReadPlan(List<ReadGroup> groups, List<RuleOutcome> outcomes, List<
                 require(group.first() >= next && group.isListed(), "the reducers are not read once each", site);
             } else {
                 require(group.first() == next, "a reducer is not read once", site);
-                require(site.fixed().isEmpty() || (isSingle && !group.isSplit()), "nothing may change", site);
+                require(site.fixed().isEmpty() || (isSingle && !group.isSplit()), "the partitioning is fixed", site);
             }
-            require(isSingle || !(site.countGiven() || group.isListed()), "the number of partitions was given", site);
+            require(isSingle || !(site.countGiven() || group.isListed()), "the program set the partition count", site);
             if (!group.isListed()) {
                 checkParts(group, site);
             }

@@ -162,7 +162,7 @@ final class ReadSites {
         public List<Place> cache(CacheNode node) {
             Optional<Producer> producer = producer(node);
             if (producer.isEmpty()) {
-                Optional<String> fixed = place.fixed().or(() -> Optional.of(node.callSite() + " keeps partitions"));
+                Optional<String> fixed = place.fixed().or(() -> Optional.of(node.callSite() + " preserves partitions"));
                 return kept.has(node)
                         ? List.of()
                         : List.of(new Place(node.input(), place.firstPartition(), fixed, place.isNested(), false));
@@ -221,7 +221,7 @@ final class ReadSites {
                 return Optional.of("a later operation reads whole partitions");
             }
             return showsCount && isCountGiven(place.node())
-                    ? Optional.of("the number of partitions was given")
+                    ? Optional.of("the program set the partition count")
                     : Optional.empty();
         }
 

@@ -185,8 +185,8 @@ record AdaptiveSettings(
             0,
             0,
             Integer.MAX_VALUE,
-            "Number of CPU cores behind the task slots, which decides whether a hot group is sorted in parallel. 0 means"
-                    + " the processors of this machine, or on Spark one for each slot.");
+            "Number of CPU cores that the task slots share, which decides whether a hot group is sorted in parallel."
+                    + " 0 means the processors of this machine, or on Spark one for each slot.");
 
     /** Returns the settings for slots that each have a core. */
     static AdaptiveSettings from(Configuration configuration) {

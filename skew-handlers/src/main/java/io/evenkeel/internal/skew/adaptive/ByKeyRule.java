@@ -215,7 +215,7 @@ record ByKeyRule(AdaptiveSettings settings) {
             }
             return hasCondition
                     ? "the join has an extra condition, and returns unmatched rows of the large side"
-                    : "its hot key is too long, or too rare in each map task, to be known by more than its hash";
+                    : "its hot key is too long, or too rare in each map task, so only its hash is known";
         }
 
         private Load side(int side, int lane) {

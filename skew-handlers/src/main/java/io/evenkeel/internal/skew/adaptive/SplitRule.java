@@ -139,7 +139,7 @@ record SplitRule(AdaptiveSettings settings) {
                     100 * settings.maxReplication(),
                     AdaptiveSettings.MAX_REPLICATION.key());
         }
-        return restriction(site).orElse("no split that is legal here would make its tasks smaller");
+        return restriction(site).orElse("no permitted split would make its tasks smaller");
     }
 
     /** Reports hot reducers, the hottest first, that a rule leaves as they are. */

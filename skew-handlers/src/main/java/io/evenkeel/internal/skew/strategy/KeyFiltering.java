@@ -37,7 +37,7 @@ final class KeyFiltering {
             return Optional.empty();
         }
         Gathered all = new Gathered(most);
-        rewriting.runAsPlanned(hashes, gathering(most), "look at keys", (partition, some) -> all.addAll(some));
+        rewriting.runAsPlanned(hashes, gathering(most), "build Bloom filter", (partition, some) -> all.addAll(some));
         return all.areTooMany()
                 ? Optional.empty()
                 : rewriting

@@ -66,7 +66,7 @@ final class Legality {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
                 site + ": " + strategy + " would copy the " + copied + " of a " + type.describe()
-                        + ", and a copy can't know whether its row has a match elsewhere, so rows would be doubled; "
+                        + ", and a task can't know whether a copy matches elsewhere, so rows would be duplicated; "
                         + way);
     }
 }

@@ -159,7 +159,8 @@ final class AdaptiveReadsTest {
             assertThat(kept.count()).isEqualTo(ROWS);
             assertThat(kept.numPartitions()).isEqualTo(8);
             assertThat(cluster.events(EngineEvent.PlanAdapted.class)).isEmpty();
-            assertThat(kept.explain()).contains("split (not applied): 1 hot partition stays whole", "keeps partitions");
+            assertThat(kept.explain())
+                    .contains("split (not applied): 1 hot partition stays whole", "preserves partitions");
         }
     }
 

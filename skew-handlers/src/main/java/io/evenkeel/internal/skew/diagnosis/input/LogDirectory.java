@@ -60,7 +60,7 @@ final class LogDirectory {
             if (sources.size() + archives.size() >= MAX_LOGS) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "more than " + MAX_LOGS + " files under " + directory + ": give a smaller directory");
+                        "more than " + MAX_LOGS + " files under " + directory + ": specify a smaller directory");
             }
             if (LogCodec.isArchive(file)) {
                 archives.add(file);

@@ -278,7 +278,7 @@ public final class ApplicationJudge {
         }
         if (!application.endSeen()) {
             warnings.add("the log is incomplete: the application's end is missing"
-                    + (application.inProgressName() ? ", its name says it was still running" : ""));
+                    + (application.inProgressName() ? ", its name marks it as still running" : ""));
         } else if (quality.cut()) {
             warnings.add("the log is incomplete: it is truncated");
         }

@@ -96,6 +96,6 @@ public final class LogReader {
         }
         return start
                 + (bytes == 0 ? "it is empty" : "no line of it is a Spark event")
-                + "; give a file or directory from spark.eventLog.dir, which may be compressed";
+                + "; specify a file or directory from spark.eventLog.dir, which may be compressed";
     }
 }
