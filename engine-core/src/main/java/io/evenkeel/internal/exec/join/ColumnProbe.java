@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ColumnProbe implements ColumnSink {
 
+    private static final int NOT_STOPPED = -1;
+
     private record KeyOfPair() implements SerializableFunction<Object, Object> {
         @Override
         @SuppressWarnings("NullAway") // keys may be null
@@ -62,7 +64,7 @@ final class ColumnProbe implements ColumnSink {
 
     /**
      * @param rowByRow joins a single row
-     * @param surplus takes the output that the current batch still has when {@code next} wants no more
+     * @param surplus takes the output that is under way when {@code next} wants no more: at most a batch, and the other matches of its last probe row
      */
     ColumnProbe(JoinSpec spec, Lookup lookup, Sink<Object> rowByRow, ColumnSink next, Consumer<Object> surplus) {
         this.spec = spec;
@@ -111,8 +113,9 @@ final class ColumnProbe implements ColumnSink {
             int size = Math.min(Batch.MAX_ROWS, rows.size() - done);
             int count = current.filters().find(rows, done, size, selected);
             done += size;
-            if (count > 0 && !join(rows, current, count)) {
-                return ~done;
+            int last = count == 0 ? NOT_STOPPED : join(rows, current, count);
+            if (last != NOT_STOPPED) {
+                return ~(last - rows.place(0) + 1);
             }
         }
         return rows.size();
@@ -129,21 +132,28 @@ final class ColumnProbe implements ColumnSink {
                         .map(key -> new Plan(filters, key, new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
     }
 
-    /** Returns false if the next sink wants no more. */
-    private boolean join(ColumnRows rows, Plan current, int count) throws Exception {
+    /** Returns the position of the last probe row that was joined if the next sink wants no more. */
+    private int join(ColumnRows rows, Plan current, int count) throws Exception {
         findGroups(rows, current.key(), count);
         matches.start(groups, count, emit);
-        boolean wantsMore = true;
+        int last = NOT_STOPPED;
         for (int size = matches.next(Batch.MAX_ROWS); size > 0; size = matches.next(Batch.MAX_ROWS)) {
             int[] indexes = matches.probePositions();
             for (int row = 0; row < size; row++) {
                 positions[row] = selected[indexes[row]];
             }
-            boolean isPrefix = matches.emitsAtMostOnce() && positions[size - 1] == size - 1;
-            ColumnRows joined = current.output().gather(rows, positions, isPrefix, matches.buildPositions(), size);
-            wantsMore = emit(joined, wantsMore);
+            int wanted = size;
+            while (last != NOT_STOPPED && wanted > 0 && positions[wanted - 1] > last) {
+                wanted--;
+            }
+            if (wanted == 0) {
+                break;
+            }
+            boolean isPrefix = matches.emitsAtMostOnce() && positions[wanted - 1] == wanted - 1;
+            ColumnRows joined = current.output().gather(rows, positions, isPrefix, matches.buildPositions(), wanted);
+            last = emit(joined, last == NOT_STOPPED) ? last : positions[wanted - 1];
         }
-        return wantsMore;
+        return last;
     }
 
     /** Object keys are looked up as objects, which is cheaper than encoding them. So are keys that do not fit the key type. */

@@ -8,9 +8,11 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.PairBatchBuilder;
@@ -56,6 +58,33 @@ final class StreamingProbeTest {
             }
         });
         assertThat(Seeds.isReplay() || batches.get() > 40).isTrue();
+    }
+
+    @Test
+    void aSinkThatStopsLeavesTheLaterProbeRowsUnjoined() throws Exception {
+        List<Pair<Object, Object>> build = IntStream.range(0, 300)
+                .mapToObj(row -> new Pair<Object, Object>(1, row))
+                .toList();
+        List<Pair<Object, Object>> probe = IntStream.range(0, 900)
+                .mapToObj(row -> new Pair<Object, Object>(1, "l" + row))
+                .toList();
+        JoinSpec spec = new JoinSpec(JoinType.INNER, false);
+        BroadcastTable table = table(spec.type(), build, 0);
+        List<Object> surplus = new ArrayList<>();
+        ColumnSink stopping = RowWiseSink.of(row -> false);
+        Records<?> input = columns(probe);
+        Sink<Object> joining = new ColumnProbe(spec, table.newLookup(), row -> true, stopping, surplus::add);
+
+        assertThat(input.forEachRemaining(joining)).isFalse();
+
+        int joinedRows = Batch.MAX_ROWS / build.size() + 1;
+        assertThat(surplus).hasSize(joinedRows * build.size() - 1);
+        List<Object> rest = new ArrayList<>();
+        input.forEachRemaining(rest::add);
+        assertThat(rest).isEqualTo(probe.subList(joinedRows, probe.size()));
+        assertSame(
+                read(StreamingProbe.open(columns(probe), spec, table.newLookup()), 5_000),
+                NaiveJoin.join(spec.type(), probe, build));
     }
 
     @Test
