@@ -2,9 +2,6 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -16,17 +13,6 @@ import org.jspecify.annotations.Nullable;
  * records, rows and lists are ordered by their components, and byte arrays by their unsigned bytes. Stateless.
  */
 public final class NaturalOrder {
-
-    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
-        @Override
-        protected List<Method> computeValue(Class<?> type) {
-            List<Method> accessors = Arrays.stream(type.getRecordComponents())
-                    .map(RecordComponent::getAccessor)
-                    .toList();
-            accessors.forEach(Method::trySetAccessible);
-            return accessors;
-        }
-    };
 
     private NaturalOrder() {}
 
@@ -68,9 +54,10 @@ public final class NaturalOrder {
                 + ": only Comparable values, and pairs, records and lists of them, have a natural order");
     }
 
+    /** Reads the fields, as sorts of columns and a record's {@code equals} do. An accessor may return something else. */
     private static int compareRecords(Object left, Object right) {
-        for (Method accessor : ACCESSORS.get(left.getClass())) {
-            int order = compare(component(accessor, left), component(accessor, right));
+        for (RecordShape.Component component : RecordShape.of(left.getClass()).components()) {
+            int order = compare(component.valueOf(left), component.valueOf(right));
             if (order != 0) {
                 return order;
             }
@@ -80,18 +67,9 @@ public final class NaturalOrder {
 
     /** Returns the components by which a record is ordered. */
     static List<@Nullable Object> components(Object record) {
-        return ACCESSORS.get(record.getClass()).stream()
-                .<@Nullable Object>map(accessor -> component(accessor, record))
+        return RecordShape.of(record.getClass()).components().stream()
+                .<@Nullable Object>map(component -> component.valueOf(record))
                 .toList();
-    }
-
-    private static @Nullable Object component(Method accessor, Object record) {
-        try {
-            return accessor.invoke(record);
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException(
-                    "cannot read the components of " + record.getClass().getName(), e);
-        }
     }
 
     private static int compareElements(Iterator<?> left, Iterator<?> right) {
