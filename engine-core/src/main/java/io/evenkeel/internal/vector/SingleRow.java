@@ -26,7 +26,7 @@ public final class SingleRow {
             bytes = 0;
         }
         long written = writer.write(row, 0);
-        bytes += written < 0 ? MAX_BYTES + 1 : written;
+        bytes += written < 0 ? MAX_BYTES + 1 : written + Integer.BYTES; // an empty value has an offset too
         batch.size(1);
         return written < 0 ? null : batch;
     }

@@ -63,7 +63,7 @@ public final class RowDecoder {
     public IntFunction<@Nullable Object> ofUnchanging(Batch batch) {
         rows += batch.size();
         if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
-            return byCodec(batch);
+            return batch::value;
         }
         view = view == null ? new BatchView(rowType, false) : view;
         return view.of(batch).byPosition();
