@@ -14,6 +14,12 @@ public final class Utf8Strings {
     private static final long HIGH_BITS = 0x8080808080808080L;
     private static final StringCodec CODEC = new StringCodec();
 
+    /** A character takes at most this many bytes, and the two of a surrogate pair take four. */
+    private static final int MAX_CHAR_BYTES = 3;
+
+    /** Room for the longest encoding is reserved for this many characters at a time. */
+    private static final int CHARS_AT_A_TIME = 1 << 10;
+
     private Utf8Strings() {}
 
     /** Returns whether a codec is that of strings. */
@@ -136,20 +142,41 @@ public final class Utf8Strings {
         return isAscii(target, start, start + value.length());
     }
 
-    private static void encodeCodePoints(String value, ByteWriter out) {
-        for (int i = 0; i < value.length(); ) {
-            int point = value.codePointAt(i);
-            i += Character.charCount(point);
-            if (point < 0x80) {
-                out.writeByte(point);
-                continue;
-            }
-            int following = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-            out.writeByte((0xFF80 >> following) | (point >> (6 * following)));
-            for (int shift = 6 * (following - 1); shift >= 0; shift -= 6) {
-                out.writeByte(0x80 | ((point >> shift) & 0x3F));
+    /** Appends the bytes of a string that is not expected to be ASCII. */
+    public static void encodeCodePoints(String value, ByteWriter out) {
+        for (int from = 0, to; from < value.length(); from = to) {
+            to = from + Math.min(value.length() - from, CHARS_AT_A_TIME);
+            to += to < value.length() && Character.isSurrogatePair(value.charAt(to - 1), value.charAt(to)) ? 1 : 0;
+            int start = out.skip(MAX_CHAR_BYTES * (to - from));
+            out.truncate(encode(value, from, to, out.array(), start));
+        }
+    }
+
+    /** Returns the offset after the bytes. Letters of one and two bytes mix unpredictably, so they share a branch. */
+    private static int encode(String value, int from, int to, byte[] target, int start) {
+        int at = start;
+        for (int i = from; i < to; i++) {
+            char next = value.charAt(i);
+            if (next < 0x800) {
+                int isTwoBytes = (0x7F - next) >> (Integer.SIZE - 1);
+                target[at] = (byte) (next ^ ((next ^ (0xC0 | next >> 6)) & isTwoBytes));
+                target[at + 1] = (byte) (0x80 | (next & 0x3F));
+                at += 1 - isTwoBytes;
+            } else if (!Character.isLowSurrogate(next) || i == 0 || !Character.isHighSurrogate(value.charAt(i - 1))) {
+                at = encodeLong(value.codePointAt(i), target, at);
             }
         }
+        return at;
+    }
+
+    private static int encodeLong(int point, byte[] target, int start) {
+        int at = start;
+        int following = point < 0x10000 ? 2 : 3;
+        target[at++] = (byte) ((0xFF80 >> following) | (point >> (6 * following)));
+        for (int shift = 6 * (following - 1); shift >= 0; shift -= 6) {
+            target[at++] = (byte) (0x80 | ((point >> shift) & 0x3F));
+        }
+        return at;
     }
 
     /** Returns the string that fills a range. */

@@ -42,6 +42,11 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
         return new BinaryKeyTable(type, false);
     }
 
+    /** Returns whether a table with this many groups finds a key faster as an object than in a batch that it must be encoded into. */
+    public static boolean prefersObject(KeyKind kind, @Nullable Object key, int groups) {
+        return kind == KeyKind.OBJECT || (key instanceof String text && RecentStrings.holdsAll(text, groups));
+    }
+
     /** Returns the type that all batches of keys must have. */
     public RowType rowType() {
         return type;
@@ -72,7 +77,7 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
 
     /**
      * Adds one key that the codec of the key type accepts, and returns its group id or the complement, as for a batch. The key is not
-     * retained. For {@link KeyKind#OBJECT} this is faster than a batch, because only new keys are encoded; otherwise it is slower.
+     * retained. Only new keys are encoded if the table {@link #prefersObject}; otherwise this is slower than a batch.
      */
     public abstract int add(@Nullable Object key);
 

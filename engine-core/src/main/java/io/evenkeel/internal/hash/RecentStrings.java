@@ -1,14 +1,14 @@
 package io.evenkeel.internal.hash;
 
 /**
- * A direct-mapped cache of the group ids of short strings that arrive as objects. A hit saves encoding and hashing the bytes, and
+ * A two-way associative cache of the group ids of short strings that arrive as objects. A hit saves encoding and hashing the bytes, and
  * strings from a dictionary or a lookup table hit by identity. It pauses while most lookups miss. Confined to one thread.
  */
 final class RecentStrings {
 
     static final int MISSING = -1;
 
-    private static final int SLOTS = 1 << 10;
+    private static final int SLOTS = 1 << 12;
     private static final int MAX_LENGTH = 32;
 
     /** The hit rate is judged after this many lookups, and a pause lasts 32 times as long. */
@@ -19,6 +19,11 @@ final class RecentStrings {
     private int lookups;
     private int misses;
     private int pause;
+
+    /** Returns whether this many distinct keys like the given one rarely displace each other. */
+    static boolean holdsAll(String key, int keys) {
+        return keys < SLOTS / 4 && key.length() <= MAX_LENGTH;
+    }
 
     /** Returns whether a key should be looked up. */
     boolean takes(String key) {
@@ -33,6 +38,10 @@ final class RecentStrings {
     int get(String key) {
         int slot = slot(key);
         boolean isKnown = key.equals(strings[slot]);
+        if (!isKnown) {
+            slot ^= 1;
+            isKnown = key.equals(strings[slot]);
+        }
         misses += isKnown ? 0 : 1;
         if (++lookups == WINDOW) {
             pause = misses > WINDOW / 2 ? 32 * WINDOW : 0;
@@ -43,8 +52,10 @@ final class RecentStrings {
     }
 
     void put(String key, int group) {
-        strings[slot(key)] = key;
-        groups[slot(key)] = group;
+        int slot = slot(key);
+        slot ^= strings[slot] != null && strings[slot ^ 1] == null ? 1 : 0;
+        strings[slot] = key;
+        groups[slot] = group;
     }
 
     private static int slot(String key) {

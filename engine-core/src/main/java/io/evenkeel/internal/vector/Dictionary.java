@@ -129,16 +129,17 @@ public final class Dictionary {
     /** Adds a value to a dictionary of strings, and returns its id. */
     int addString(String value) {
         int start = reserve(value.length() + Long.BYTES);
-        return Utf8Strings.copyAscii(value, bytes, start) ? endEntry(start + value.length()) : encode(value);
+        if (Utf8Strings.copyAscii(value, bytes, start)) {
+            return endEntry(start + value.length());
+        }
+        seekEnd();
+        Utf8Strings.encodeCodePoints(value, out);
+        return endWritten();
     }
 
     private int encode(Object value) {
         seekEnd();
-        if (isText) {
-            Utf8Strings.encode((String) value, out);
-        } else {
-            Objects.requireNonNull(codec).write(value, out);
-        }
+        Objects.requireNonNull(codec).write(value, out);
         return endWritten();
     }
 

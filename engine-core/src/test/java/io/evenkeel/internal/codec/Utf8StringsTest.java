@@ -26,6 +26,13 @@ class Utf8StringsTest {
     }
 
     @Test
+    void aLongStringIsEncodedInPiecesThatSplitNoSurrogatePair() {
+        for (int before = 1_020; before < 1_028; before++) {
+            check("\u20ac".repeat(before) + "\ud83d\ude00".repeat(600) + "\u00e9");
+        }
+    }
+
+    @Test
     void onlyTheBytesOfARangeDecideWhetherItIsAscii() {
         for (int high = 0; high < 40; high++) {
             byte[] bytes = new byte[40];

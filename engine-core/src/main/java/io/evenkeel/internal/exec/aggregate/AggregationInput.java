@@ -10,6 +10,7 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Columnar rows are evaluated a batch at a time. Single rows are buffered into batches if the combiner takes only
  * primitives from them. Otherwise each is aggregated before the next one is read: its value may be a reused object, and
- * a failure of the user's combiner must be reported with its own input row. Keys that are compared as objects are not
- * buffered either, because they are hashed faster than they are encoded.
+ * a failure of the user's combiner must be reported with its own input row. Keys are not buffered either while the
+ * table finds their objects faster than they are encoded.
  */
 class AggregationInput implements ColumnSink {
 
@@ -52,8 +53,10 @@ class AggregationInput implements ColumnSink {
     /** Whether the checksum has rejected a batch of keys, so that rows are processed one by one. */
     private boolean checksSingleRows;
 
-    /** The type of {@link #keys} when {@link #buffers} was decided; null before the first single row. */
+    /** The type of {@link #keys} as of the last single row that was not buffered; null before the first. */
     private @Nullable RowType keyType;
+
+    private KeyKind keyKind = KeyKind.OBJECT;
 
     AggregationInput(
             HashAggregation aggregation,
@@ -105,12 +108,14 @@ class AggregationInput implements ColumnSink {
             flush();
             keys.widen(key);
             keyType = keys.rowType();
-            buffers = hasPrimitiveInputs && KeyKind.of(keyType) != KeyKind.OBJECT;
+            keyKind = KeyKind.of(keyType);
         }
+        buffers = hasPrimitiveInputs && !GroupByHash.prefersObject(keyKind, key, aggregation.groups());
         if (buffers) {
             keys.add(key);
             buffer(value);
         } else {
+            flush();
             aggregation.add(keyType, key, value);
         }
     }

@@ -126,6 +126,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return controller.passesThrough();
     }
 
+    /** Returns the number of groups in memory. */
+    int groups() {
+        return table.size();
+    }
+
     /**
      * Adds a batch of rows.
      *
