@@ -1,6 +1,5 @@
 package io.evenkeel.internal.codegen;
 
-import io.evenkeel.internal.vector.Placeholders;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.LogicalType;
@@ -10,6 +9,7 @@ import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Placeholders;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.invoke.MethodHandles;

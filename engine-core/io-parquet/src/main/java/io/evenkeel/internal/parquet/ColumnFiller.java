@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.NumberedValues;
 import io.evenkeel.internal.format.scan.Quoting;
@@ -9,6 +8,7 @@ import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.ValueParser;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
@@ -75,7 +75,13 @@ final class ColumnFiller {
      * @param level that of a value that is not null
      */
     ColumnFiller(
-            ScalarReading reading, Property component, Class<?> type, boolean isConverted, PageValues pages, int parentLevel, int level) {
+            ScalarReading reading,
+            Property component,
+            Class<?> type,
+            boolean isConverted,
+            PageValues pages,
+            int parentLevel,
+            int level) {
         this.isPrimitive = type.isPrimitive();
         this.isConverted = isConverted;
         this.reading = reading;

@@ -218,7 +218,8 @@ final class ColumnNode {
         if (reading instanceof ScalarReading scalar) {
             filler = filler != null
                     ? filler
-                    : new ColumnFiller(scalar, property, type.javaClass(), isConverted(), newValues(pages), parentLevel, level);
+                    : new ColumnFiller(
+                            scalar, property, type.javaClass(), isConverted(), newValues(pages), parentLevel, level);
             if (!isOpen) {
                 filler.begin(plainChunk());
                 isOpen = true;

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.exec.operator;
 
-import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.internal.exec.project.RowWiseSink;
+import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;

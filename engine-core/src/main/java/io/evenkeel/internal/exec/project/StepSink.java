@@ -62,7 +62,8 @@ public abstract sealed class StepSink implements ColumnSink {
         ColumnRows computed = computing == null ? null : computing.apply(columns);
         if (computed != null) {
             int taken = next.acceptAll(computed);
-            // The source passes on singly the rows that were declined, so the function would run twice for all others too.
+            // The source passes on singly the rows that were declined, so the function would run twice for all others
+            // too.
             computing = taken == 0 ? null : computing;
             return taken;
         }
