@@ -2,7 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Condition;
-import io.evenkeel.internal.event.LeftOutRows;
+import io.evenkeel.internal.event.SkippedRowCounters;
 import io.evenkeel.internal.format.csv.CsvFileSource;
 import io.evenkeel.internal.format.csv.CsvInput;
 import io.evenkeel.internal.format.csv.CsvListMapper;
@@ -260,7 +260,7 @@ public final class CsvReader {
     }
 
     private BadRows counted(BadRows leftOut) {
-        return new BadRows.Counted(leftOut, session.longAccumulator(LeftOutRows.NAME));
+        return new BadRows.Counted(leftOut, session.longAccumulator(SkippedRowCounters.NAME));
     }
 
     /**
@@ -323,10 +323,10 @@ public final class CsvReader {
     }
 
     private <R> Dataset<R> read(RowClass type, CallSite site) {
-        CsvRecordMapper<R> maker = new CsvRecordMapper<>(type, options.hasHeader());
-        Optional<ConditionNode> typed = where.map(condition -> maker.typed(condition, options.times()));
+        CsvRecordMapper<R> mapper = new CsvRecordMapper<>(type, options.hasHeader());
+        Optional<ConditionNode> typed = where.map(condition -> mapper.typed(condition, options.times()));
         CsvOptions named = options.withWantedColumns(RecordColumns.of(type).names());
-        return rows(maker, CsvInput.of(path, named, typed), typed, site);
+        return rows(mapper, CsvInput.of(path, named, typed), typed, site);
     }
 
     /**
@@ -365,10 +365,10 @@ public final class CsvReader {
     }
 
     private <R> Dataset<R> rows(
-            CsvRowMapper<R> maker, CsvInput input, Optional<ConditionNode> selection, CallSite site) {
+            CsvRowMapper<R> mapper, CsvInput input, Optional<ConditionNode> selection, CallSite site) {
         CsvRowMapper<R> wanted = selection
-                .<CsvRowMapper<R>>map(condition -> new FilteredRowMapper<>(maker, condition))
-                .orElse(maker);
+                .<CsvRowMapper<R>>map(condition -> new FilteredRowMapper<>(mapper, condition))
+                .orElse(mapper);
         return session.source(CsvFileSource.of(input, wanted, badRows), site);
     }
 }

@@ -12,7 +12,6 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.operator.AsyncMapOperator;
 import io.evenkeel.internal.exec.operator.BlockingMapOperator;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapMultiOperator;
@@ -21,6 +20,7 @@ import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PartitionOperator;
 import io.evenkeel.internal.exec.operator.ProcessOperator;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.exec.operator.ResampleOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
 import io.evenkeel.internal.exec.operator.SampleOperator;
@@ -356,7 +356,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     public Dataset<T> sample(boolean withReplacement, double fraction, long seed) {
         CallSite site = CallSites.of("sample");
         Samples.requireFraction(site, fraction, withReplacement);
-        DrawingOperator<T, T> operator = withReplacement
+        RandomOperator<T, T> operator = withReplacement
                 ? new ResampleOperator<>(fraction, seed, new RowOffsets())
                 : new SampleOperator<>("sample", 0, fraction, seed, new RowOffsets());
         return new Dataset<>(session, new SamplePlacement(session.nodeFactory(), site, node).draw(operator));

@@ -28,7 +28,7 @@ final class Joins {
         }
         left.requireSameSession(site.operation(), right);
         SkewRewriting rewriting = new SessionSkewContext(left.session, site);
-        KeyedDataset<K, ?> other = type.givesPairs() ? right : right.withoutValues(site);
+        KeyedDataset<K, ?> other = type.emitsPairs() ? right : right.withoutValues(site);
         // How keys are spread depends on the number of partitions, so another number is another plan.
         return Joins.<K, R>spread(rewriting, type, left, other, skew.get())
                 .plannedBy(partitions ->
@@ -47,7 +47,7 @@ final class Joins {
     static <K, R> KeyedDataset<K, R> join(
             CallSite site, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, OptionalInt wanted) {
         left.requireSameSession(site.operation(), right);
-        Side keys = type.givesPairs()
+        Side keys = type.emitsPairs()
                 ? right.side(Optional.empty())
                 : right.withoutValues(site).side(Optional.of(Distinct.ONE_PER_KEY));
         ReduceOperator join = new ReduceOperator.Join(type);

@@ -4,7 +4,7 @@ import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.event.LeftOutRows;
+import io.evenkeel.internal.event.SkippedRowCounters;
 import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.json.FieldCase;
 import io.evenkeel.internal.format.json.JsonFileSource;
@@ -153,7 +153,7 @@ public final class JsonReader {
     }
 
     private BadRows counted(BadRows leftOut) {
-        return new BadRows.Counted(leftOut, session.longAccumulator(LeftOutRows.NAME));
+        return new BadRows.Counted(leftOut, session.longAccumulator(SkippedRowCounters.NAME));
     }
 
     /**

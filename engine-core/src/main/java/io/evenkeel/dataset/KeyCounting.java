@@ -7,7 +7,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.operator.PartitionAction;
-import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.operator.RowRandom;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.record.Sink;
@@ -49,7 +49,7 @@ final class KeyCounting {
 
     private static PartitionAction<Object, Counted> counting(SerializableFunction<Object, ?> key, double fraction) {
         return (rows, context) -> {
-            SplittableRandom random = RowDraws.stream(0, context.partition().value());
+            SplittableRandom random = RowRandom.stream(0, context.partition().value());
             KeySketcher sketcher = KeySketcher.naming(KEYS);
             Codec<Object> codec = context.codecs().tagged();
             ByteWriter encoded = new ByteWriter(64);

@@ -17,7 +17,7 @@ final class Numbering {
 
     private Numbering() {}
 
-    private static <T> SerializableBiFunction<Long, T, Pair<T, Long>> behind() {
+    private static <T> SerializableBiFunction<Long, T, Pair<T, Long>> pairWithNumber() {
         return (number, row) -> new Pair<>(row, number);
     }
 
@@ -26,7 +26,9 @@ final class Numbering {
         int partitions = input.node.partitions();
         if (partitions == 1) {
             return input.pipeInOrder(
-                    site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", new long[1], 1, new long[0], behind()));
+                    site,
+                    new NumberOperator<T, Pair<T, Long>>(
+                            "zipWithIndex", new long[1], 1, new long[0], pairWithNumber()));
         }
         Countable countable = input.session.materializations().forCounting(site, input.node);
         Dataset<T> rows = new Dataset<>(input.session, countable.rows());
@@ -38,7 +40,7 @@ final class Numbering {
             first[partition] = first[partition - 1] + expected[partition - 1];
         }
         return rows.pipeInOrder(
-                site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", first, 1, expected, behind()));
+                site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", first, 1, expected, pairWithNumber()));
     }
 
     /** Numbers the rows uniquely, leaving gaps if partitions differ in size. */
@@ -51,7 +53,7 @@ final class Numbering {
                         LongStream.range(0, partitions).toArray(),
                         partitions,
                         new long[0],
-                        behind()));
+                        pairWithNumber()));
     }
 
     /**

@@ -7,7 +7,7 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.exec.operator.KeyReservoir;
 import io.evenkeel.internal.exec.operator.PartitionAction;
-import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.operator.RowRandom;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -80,7 +80,7 @@ final class RangeBounds {
             @Nullable Sink<Object> observer)
             throws Exception {
         KeyReservoir drawn = new KeyReservoir(
-                key, size, RowDraws.stream(0, context.partition().value()));
+                key, size, RowRandom.stream(0, context.partition().value()));
         drawn.sample(rows, observer);
         return new KeySample(drawn.rows(), drawn.keys());
     }

@@ -3,8 +3,8 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.aggregate.Combiner;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.Operator;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -53,7 +53,7 @@ final class Reductions {
             ReduceOperator operator,
             List<Side> sides,
             Partitioning partitioning) {
-        if (!operator.traits().givesKeys()
+        if (!operator.traits().emitsKeys()
                 || sides.stream().noneMatch(side -> side.staysInPlace(session, partitioning))) {
             List<ExchangeNode> exchanges = new ArrayList<>();
             sides.forEach(side -> exchanges.add(exchange(session, site, side, partitioning)));
@@ -96,7 +96,7 @@ final class Reductions {
         Dataset.requirePartitions(site, partitions);
         if (made instanceof PipeNode pipe && pipe.callSite() == pipe.input().callSite()) {
             PlanNode changed = repartitioned(session, pipe.input(), partitions);
-            Operator<?, ?> operator = pipe.operator() instanceof DrawingOperator<?, ?> sample
+            Operator<?, ?> operator = pipe.operator() instanceof RandomOperator<?, ?> sample
                     ? sample.withUnassignedOffsets()
                     : pipe.operator();
             return new PipeNode(session.newNode(), pipe.callSite(), changed, operator, pipe.promise());

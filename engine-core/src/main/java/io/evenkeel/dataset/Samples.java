@@ -5,7 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.group.GroupValues;
-import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.operator.RowRandom;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.record.Pair;
 import java.util.Iterator;
@@ -35,7 +35,7 @@ final class Samples {
             long count = count(group.value());
             long wanted = (long) Math.ceil(share * count);
             long key = StructuralHash.hash(group.key());
-            return () -> new Selection<>(group, wanted, count, RowDraws.stream(seed, key));
+            return () -> new Selection<>(group, wanted, count, RowRandom.stream(seed, key));
         }
 
         private static long count(Iterable<?> values) {

@@ -1,9 +1,9 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.internal.codec.ValueCopier;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
-import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
+import io.evenkeel.internal.exec.operator.RowRandom;
 import io.evenkeel.internal.exec.operator.TopHeap;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  * @param rows the sample size, which is also the maximum for each partition
  */
 record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOffsets offsets)
-        implements DrawingOperator<T, Pair<Double, T>> {
+        implements RandomOperator<T, Pair<Double, T>> {
 
     @Override
     public String name() {
@@ -27,12 +27,12 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
     }
 
     @Override
-    public DrawingOperator<T, Pair<Double, T>> withUnassignedOffsets() {
+    public RandomOperator<T, Pair<Double, T>> withUnassignedOffsets() {
         return new TakeSampleOperator<>(withReplacement, rows, seed, new RowOffsets());
     }
 
     @Override
-    public Records<Pair<Double, T>> open(Records<T> input, RowDraws draws) throws Exception {
+    public Records<Pair<Double, T>> open(Records<T> input, RowRandom draws) throws Exception {
         TopHeap<Double, Pair<Double, T>> first = new TopHeap<>(rows, Comparator.<Double>naturalOrder());
         input.forEachRemaining(row -> {
             double number = draws.next(seed);
@@ -43,7 +43,7 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowOf
                 if (!withReplacement) {
                     break;
                 }
-                later = later == null ? RowDraws.stream(seed, Double.doubleToRawLongBits(number)) : later;
+                later = later == null ? RowRandom.stream(seed, Double.doubleToRawLongBits(number)) : later;
                 time += interval(later.nextDouble());
             }
             return true;

@@ -1,6 +1,6 @@
 package io.evenkeel.parquet;
 
-import static io.evenkeel.internal.codec.compression.SnappyBlock.unpack;
+import static io.evenkeel.internal.codec.compression.SnappyBlock.decompress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +34,7 @@ class SnappyBlockTest {
     void blocksAreUnpackedAsTheLibraryDoes() {
         Seeds.each("SnappyBlockTest#blocksAreUnpackedAsTheLibraryDoes", 300, seed -> {
             byte[] plain = random(new SplittableRandom(seed));
-            assertThat(unpack(Snappy.compress(plain))).isEqualTo(plain);
+            assertThat(decompress(Snappy.compress(plain))).isEqualTo(plain);
         });
     }
 
@@ -44,14 +44,14 @@ class SnappyBlockTest {
         Seeds.each("SnappyBlockTest#damagedBlocksFailAsThat", 2_000, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] plain = Arrays.copyOf(random(random), 500);
-            byte[] packed = Snappy.compress(plain);
-            packed[random.nextInt(Math.min(packed.length, 1 << random.nextInt(1, 9)))] ^=
+            byte[] compressed = Snappy.compress(plain);
+            compressed[random.nextInt(Math.min(compressed.length, 1 << random.nextInt(1, 9)))] ^=
                     (byte) (1 + random.nextInt(255));
-            boolean isValid = Snappy.isValidCompressedBuffer(packed);
+            boolean isValid = Snappy.isValidCompressedBuffer(compressed);
             try {
-                byte[] unpacked = unpack(packed);
+                byte[] unpacked = decompress(compressed);
                 assertThat(isValid).isTrue();
-                assertThat(unpacked).isEqualTo(Snappy.uncompress(packed));
+                assertThat(unpacked).isEqualTo(Snappy.uncompress(compressed));
             } catch (IOException e) {
                 assertThat(isValid).isFalse();
             }
@@ -59,7 +59,7 @@ class SnappyBlockTest {
         byte[] whole = new byte[] {10, 9 << 2, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9};
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> unpack(cut))
+            assertThatThrownBy(() -> decompress(cut))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("corrupt");
         }

@@ -233,15 +233,15 @@ public final class BlockStore implements CachedBlocks {
                         : open(found.block(), Objects.requireNonNull(found.disk()), false));
     }
 
-    private void replicate(BlockId id, StorageLevel level, TaskAttemptId maker) throws IOException {
+    private void replicate(BlockId id, StorageLevel level, TaskAttemptId producer) throws IOException {
         int wanted = level.copies() - 1;
         for (ExecutorId peer : transfer.peers(id)) {
-            Optional<SerializedBatches> chunks = chunks(id, maker);
+            Optional<SerializedBatches> chunks = chunks(id, producer);
             if (chunks.isEmpty()) {
                 return; // it did not fit here, so there is nothing to copy
             }
             try (SerializedBatches copied = chunks.get()) {
-                wanted -= transfer.replicate(peer, id, level, maker, copied) ? 1 : 0;
+                wanted -= transfer.replicate(peer, id, level, producer, copied) ? 1 : 0;
             } catch (Exception e) {
                 log().warn("{} could not be copied to {}", id.name(), peer, e);
             }
@@ -265,12 +265,12 @@ public final class BlockStore implements CachedBlocks {
      *
      * @return false if there is no room for it
      */
-    public boolean receive(BlockId id, StorageLevel level, TaskAttemptId maker, SerializedBatches chunks)
+    public boolean receive(BlockId id, StorageLevel level, TaskAttemptId producer, SerializedBatches chunks)
             throws Exception {
-        new BlockWriter(this, id, level, maker, () -> {})
+        new BlockWriter(this, id, level, producer, () -> {})
                 .keep(DeserializedRows.of(chunks, codecs))
                 .close();
-        return table.unpublished(maker).contains(id);
+        return table.unpublished(producer).contains(id);
     }
 
     /**
@@ -339,7 +339,7 @@ public final class BlockStore implements CachedBlocks {
     /** Writes a victim to disk. Returns null on failure; the block is then lost and recomputed (SPARK-22083). */
     private @Nullable DiskBlock toDisk(BlockTable.Victim victim) {
         BlockId id = victim.block().id();
-        try (DiskBlockWriter file = newFile(id, victim.block().maker());
+        try (DiskBlockWriter file = newFile(id, victim.block().producer());
                 SerializedBatches chunks = new BlockChunks(victim.memory(), codecs, chunkBytes, () -> {})) {
             for (SerializedBatch chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
                 file.write(chunk);
@@ -358,8 +358,8 @@ public final class BlockStore implements CachedBlocks {
         return !(id instanceof BlockId.DatasetBlock part) || transfer.canRepeat(part.dataset());
     }
 
-    DiskBlockWriter newFile(BlockId id, TaskAttemptId maker) throws IOException {
-        String name = id.name() + "-" + maker.fileToken() + "-" + nextFile.getAndIncrement();
+    DiskBlockWriter newFile(BlockId id, TaskAttemptId producer) throws IOException {
+        String name = id.name() + "-" + producer.fileToken() + "-" + nextFile.getAndIncrement();
         return new DiskBlockWriter(files, directories, name);
     }
 
@@ -407,13 +407,13 @@ public final class BlockStore implements CachedBlocks {
     }
 
     @Override
-    public List<BlockId> unpublished(TaskAttemptId maker) {
-        return table.unpublished(maker);
+    public List<BlockId> unpublished(TaskAttemptId producer) {
+        return table.unpublished(producer);
     }
 
     @Override
-    public void publish(BlockId id, TaskAttemptId maker) {
-        table.publish(id, maker);
+    public void publish(BlockId id, TaskAttemptId producer) {
+        table.publish(id, producer);
     }
 
     @Override
@@ -427,8 +427,8 @@ public final class BlockStore implements CachedBlocks {
     }
 
     @Override
-    public void discard(TaskAttemptId maker) {
-        table.discard(maker).forEach(this::clear);
+    public void discard(TaskAttemptId producer) {
+        table.discard(producer).forEach(this::clear);
     }
 
     @Override

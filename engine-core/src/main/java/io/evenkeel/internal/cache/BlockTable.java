@@ -74,10 +74,11 @@ final class BlockTable {
      * the attempt has already added the block.
      */
     synchronized boolean add(StoredBlock block) {
-        if (closed || blocks.putIfAbsent(new Key(block.id(), block.maker()), block) != null) {
+        if (closed || blocks.putIfAbsent(new Key(block.id(), block.producer()), block) != null) {
             return false;
         }
-        byMaker.computeIfAbsent(block.maker(), maker -> new LinkedHashSet<>()).add(block.id());
+        byMaker.computeIfAbsent(block.producer(), producer -> new LinkedHashSet<>())
+                .add(block.id());
         if (block.memory() != null) {
             block.memory().pin();
         }
@@ -103,7 +104,7 @@ final class BlockTable {
     }
 
     private static Key keyOf(StoredBlock block) {
-        return new Key(block.id(), block.isPublished() ? null : block.maker());
+        return new Key(block.id(), block.isPublished() ? null : block.producer());
     }
 
     /**
@@ -186,10 +187,10 @@ final class BlockTable {
     }
 
     /** Returns the unpublished blocks of an attempt. */
-    synchronized List<BlockId> unpublished(TaskAttemptId maker) {
+    synchronized List<BlockId> unpublished(TaskAttemptId producer) {
         List<BlockId> found = new ArrayList<>();
-        for (BlockId id : byMaker.getOrDefault(maker, Set.of())) {
-            if (blocks.containsKey(new Key(id, maker))) {
+        for (BlockId id : byMaker.getOrDefault(producer, Set.of())) {
+            if (blocks.containsKey(new Key(id, producer))) {
                 found.add(id);
             }
         }
@@ -197,24 +198,24 @@ final class BlockTable {
     }
 
     /** Makes a block visible to all tasks, unless one with its id is already published. */
-    synchronized void publish(BlockId id, TaskAttemptId maker) {
-        StoredBlock block = blocks.get(new Key(id, maker));
+    synchronized void publish(BlockId id, TaskAttemptId producer) {
+        StoredBlock block = blocks.get(new Key(id, producer));
         if (block != null && !blocks.containsKey(new Key(id, null))) {
-            blocks.remove(new Key(id, maker));
+            blocks.remove(new Key(id, producer));
             block.publish();
             blocks.put(new Key(id, null), block);
         }
     }
 
     /** Removes the unpublished blocks of an attempt. */
-    synchronized List<Leftovers> discard(TaskAttemptId maker) {
-        Set<BlockId> made = byMaker.remove(maker);
+    synchronized List<Leftovers> discard(TaskAttemptId producer) {
+        Set<BlockId> made = byMaker.remove(producer);
         if (made == null) {
             return List.of();
         }
         List<Leftovers> leftovers = new ArrayList<>();
         for (BlockId id : made) {
-            StoredBlock block = blocks.remove(new Key(id, maker));
+            StoredBlock block = blocks.remove(new Key(id, producer));
             if (block != null) {
                 leftovers.add(leftoversOf(block));
             }

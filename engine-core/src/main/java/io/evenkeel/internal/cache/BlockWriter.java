@@ -19,15 +19,15 @@ final class BlockWriter {
     private final BlockStore store;
     private final BlockId id;
     private final StorageLevel level;
-    private final TaskAttemptId maker;
+    private final TaskAttemptId producer;
     private final Runnable check;
     private final CodecRegistry codecs;
 
-    BlockWriter(BlockStore store, BlockId id, StorageLevel level, TaskAttemptId maker, Runnable check) {
+    BlockWriter(BlockStore store, BlockId id, StorageLevel level, TaskAttemptId producer, Runnable check) {
         this.store = store;
         this.id = id;
         this.level = level;
-        this.maker = maker;
+        this.producer = producer;
         this.check = check;
         this.codecs = store.codecs();
     }
@@ -50,7 +50,7 @@ final class BlockWriter {
         try {
             if (unroll.fill(rows)) {
                 rows.close();
-                return store.add(new StoredBlock(id, level, maker, unroll.finish(), null));
+                return store.add(new StoredBlock(id, level, producer, unroll.finish(), null));
             }
             Records<Object> all = new ConcatenatedRows(unroll.view(), rows);
             return level.usesDisk() && store.canWrite(id)
@@ -69,7 +69,7 @@ final class BlockWriter {
             SerializedBatch tooMuch = collect(rows, encoder, unroll);
             if (tooMuch == null) {
                 rows.close();
-                return store.add(new StoredBlock(id, level, maker, unroll.finish(), null));
+                return store.add(new StoredBlock(id, level, producer, unroll.finish(), null));
             }
             List<SerializedBatches> begun =
                     List.of(new BlockChunks(unroll.view(), codecs, store.chunkBytes(), () -> {}), single(tooMuch));
@@ -78,7 +78,7 @@ final class BlockWriter {
                 unroll.close();
                 return stored;
             }
-            return unkept(begun, encoder, unroll, rows);
+            return uncached(begun, encoder, unroll, rows);
         } catch (Throwable e) {
             unroll.close();
             throw e;
@@ -98,7 +98,7 @@ final class BlockWriter {
     }
 
     /** Returns the rows that are already encoded, followed by the rest. */
-    private Records<Object> unkept(
+    private Records<Object> uncached(
             List<SerializedBatches> begun, BatchSerializer encoder, ChunkUnroll unroll, Records<Object> rest)
             throws IOException {
         List<SerializedBatch> chunks = new ArrayList<>();
@@ -117,7 +117,7 @@ final class BlockWriter {
             throws Exception {
         DiskBlock disk;
         boolean[] isComputing = {false}; // the rows' own exceptions are no failures of the disk
-        try (DiskBlockWriter file = store.newFile(id, maker)) {
+        try (DiskBlockWriter file = store.newFile(id, producer)) {
             for (SerializedBatches some : begun) {
                 for (SerializedBatch chunk = some.next(); chunk != null; chunk = some.next()) {
                     file.write(chunk);
@@ -136,6 +136,6 @@ final class BlockWriter {
             throw isComputing[0] ? e : store.writeFailed(id, e);
         }
         rows.close();
-        return store.add(new StoredBlock(id, level, maker, null, disk));
+        return store.add(new StoredBlock(id, level, producer, null, disk));
     }
 }

@@ -8,16 +8,16 @@ import java.util.List;
 public interface CachedBlocks extends AutoCloseable {
 
     /** Returns the unpublished blocks of an attempt. */
-    List<BlockId> unpublished(TaskAttemptId maker);
+    List<BlockId> unpublished(TaskAttemptId producer);
 
     /** Makes a block of an accepted attempt visible to all tasks. */
-    void publish(BlockId id, TaskAttemptId maker);
+    void publish(BlockId id, TaskAttemptId producer);
 
     /** Returns whether a block is published. */
     boolean isPublished(BlockId id);
 
     /** Removes the unpublished blocks of an attempt. */
-    void discard(TaskAttemptId maker);
+    void discard(TaskAttemptId producer);
 
     /** Removes the blocks of a dataset; tasks that read them continue. */
     void remove(NodeId dataset);

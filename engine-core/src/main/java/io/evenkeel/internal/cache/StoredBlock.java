@@ -12,7 +12,7 @@ final class StoredBlock {
 
     private final BlockId id;
     private final StorageLevel level;
-    private final TaskAttemptId maker;
+    private final TaskAttemptId producer;
     private boolean published;
     private @Nullable MemoryBlock memory;
     private @Nullable DiskBlock disk;
@@ -20,12 +20,12 @@ final class StoredBlock {
     StoredBlock(
             BlockId id,
             StorageLevel level,
-            TaskAttemptId maker,
+            TaskAttemptId producer,
             @Nullable MemoryBlock memory,
             @Nullable DiskBlock disk) {
         this.id = id;
         this.level = level;
-        this.maker = maker;
+        this.producer = producer;
         this.memory = memory;
         this.disk = disk;
     }
@@ -39,8 +39,8 @@ final class StoredBlock {
     }
 
     /** Returns the attempt that created it, which alone sees it until it is published. */
-    TaskAttemptId maker() {
-        return maker;
+    TaskAttemptId producer() {
+        return producer;
     }
 
     boolean isPublished() {

@@ -31,7 +31,7 @@ public final class ExecutorKeys {
     private static final ClassValue<Layout> LAYOUTS = new ClassValue<>() {
         @Override
         protected Layout computeValue(Class<?> type) {
-            boolean hashesAll = type.isRecord() && RecordShape.of(type).compilersEquality();
+            boolean hashesAll = type.isRecord() && RecordShape.of(type).hasGeneratedEquals();
             return new Layout(fields(type), hashesAll ? Set.of(Object.class) : HashedTypes.of(type, false));
         }
     };

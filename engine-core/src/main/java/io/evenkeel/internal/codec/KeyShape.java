@@ -54,7 +54,7 @@ abstract class KeyShape {
         }
         if (type.isRecord()) {
             RecordShape shape = RecordShape.of(type);
-            if (shape.compilersEquality()) {
+            if (shape.hasGeneratedEquals()) {
                 return new RecordKey(shape);
             }
         }

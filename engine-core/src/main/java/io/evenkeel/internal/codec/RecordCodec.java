@@ -89,10 +89,10 @@ final class RecordCodec implements Codec<Object> {
     /** @param isForFiles see {@link CodecRegistry#forFiles} */
     RecordCodec(RecordShape shape, String descriptor, boolean isForFiles) {
         this.isForFiles = isForFiles;
-        this.trial = isForFiles && !shape.compilersConstructor() ? RecordConstructors.trial(shape) : null;
+        this.trial = isForFiles && !shape.hasPlainConstructor() ? RecordConstructors.trial(shape) : null;
         this.shape = shape;
         this.descriptor = descriptor;
-        this.canonical = shape.compilersEquality();
+        this.canonical = shape.hasGeneratedEquals();
     }
 
     /** Sets the encodings of the components; called once, before anything else. */

@@ -97,7 +97,7 @@ final class RecordConstructors {
 
     private static MethodHandle comparing(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = shape.constructor();
-        if (shape.compilersConstructor()
+        if (shape.hasPlainConstructor()
                 || shape.components().isEmpty()
                 || !shape.type().isRecord()) {
             return constructor;

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  * @param type the class
  * @param components in the order of the canonical constructor
  * @param constructor the canonical constructor, with its own parameter types, returning Object
- * @param compilersEquality whether equals and hashCode are compiler-generated, so that records are equal when their
+ * @param hasGeneratedEquals whether equals and hashCode are compiler-generated, so that records are equal when their
  *     components are
- * @param compilersConstructor whether the canonical constructor only assigns the components, so that it may be called
+ * @param hasPlainConstructor whether the canonical constructor only assigns the components, so that it may be called
  *     again on those of a record
  */
 public record RecordShape(
         Class<?> type,
         List<Component> components,
         MethodHandle constructor,
-        boolean compilersEquality,
-        boolean compilersConstructor) {
+        boolean hasGeneratedEquals,
+        boolean hasPlainConstructor) {
 
     /** Cached per class, so that a shape is unloaded with its class. */
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
@@ -74,7 +74,7 @@ public record RecordShape(
     /** Returns whether a class is a record whose constructor only assigns the components. */
     public static boolean isPlain(Class<?> type) {
         try {
-            return type.isRecord() && of(type).compilersConstructor();
+            return type.isRecord() && of(type).hasPlainConstructor();
         } catch (EngineException e) {
             return false; // its module is not open
         }
@@ -122,7 +122,7 @@ public record RecordShape(
                     .map(RecordComponent::getType)
                     .toArray(Class<?>[]::new);
             MethodHandle constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types));
-            CompilersParts compilers = CompilersParts.of(type);
+            GeneratedMembers compilers = GeneratedMembers.of(type);
             return new RecordShape(
                     type,
                     List.copyOf(components),

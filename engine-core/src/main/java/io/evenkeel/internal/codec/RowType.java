@@ -101,8 +101,8 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
 
     private static boolean hasColumns(RecordShape shape) {
         return !shape.type().isRecord()
-                || (shape.compilersConstructor()
-                        && shape.compilersEquality()
+                || (shape.hasPlainConstructor()
+                        && shape.hasGeneratedEquals()
                         && !shape.components().isEmpty());
     }
 

@@ -72,7 +72,7 @@ public final class SqlKeys {
     }
 
     private static boolean hasComponents(Class<?> type) {
-        return type.isRecord() && RecordShape.of(type).compilersEquality();
+        return type.isRecord() && RecordShape.of(type).hasGeneratedEquals();
     }
 
     /** Returns the key of a single value that is only compared with others of its class. */

@@ -95,7 +95,7 @@ final class StableHashCode {
     }
 
     private static Hasher choose(Class<?> type) {
-        if (type.isRecord() && RecordShape.of(type).compilersEquality()) {
+        if (type.isRecord() && RecordShape.of(type).hasGeneratedEquals()) {
             List<RecordShape.Component> components = RecordShape.of(type).components();
             return new Hasher(record -> ofRecord(record, components), true);
         }

@@ -80,12 +80,12 @@ public final class ComponentReads {
     }
 
     /** Returns the function that declares these parts as the only ones read; empty if all components are read. */
-    public Optional<SomeComponents> some(PartsRead read) {
+    public Optional<PrunedComponents> some(PartsRead read) {
         BitSet found = columns(read);
         Class<?> record = form.valueType();
         return found.cardinality() == record.getRecordComponents().length
                 ? Optional.empty()
-                : Optional.of(new SomeComponents(Type.getInternalName(record), found));
+                : Optional.of(new PrunedComponents(Type.getInternalName(record), found));
     }
 
     private BitSet columns(PartsRead read) {

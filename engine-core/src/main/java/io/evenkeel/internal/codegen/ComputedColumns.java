@@ -56,7 +56,7 @@ public record ComputedColumns(
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
                     Template.class,
-                    List.of(records.maker(used), function, RowShredder.of(onlyNew(form, columns))));
+                    List.of(records.assembler(used), function, RowShredder.of(onlyNew(form, columns))));
             Placeholders placeholders = passedOn.isEmpty() ? Placeholders.NONE : new Placeholders(passedOn);
             return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), used, placeholders, loops));
         });

@@ -15,9 +15,9 @@ public abstract class InputLoops {
 
     InputLoops() {}
 
-    /** Returns the loop for a function, whose argument {@code maker} creates. */
-    static InputLoops of(RowAssembler maker, SerializableFunction<Object, Object> function) {
-        return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(maker, function));
+    /** Returns the loop for a function, whose argument {@code assembler} creates. */
+    static InputLoops of(RowAssembler assembler, SerializableFunction<Object, Object> function) {
+        return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(assembler, function));
     }
 
     /** Evaluates the input for the selected rows. */

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * is created and combined at once. Its functions are pure, so the time and number of calls cannot be observed.
  * Thread-safe.
  *
- * @param maker creates the rows
+ * @param assembler creates the rows
  * @param value the function from a row to its value
  * @param input the function from a value to the input, or null if the value is the input
  * @param copied the layout of the input if the functions only copy it from the columns; otherwise null
  */
 public record LateValues(
         RowForm form,
-        RowAssembler maker,
+        RowAssembler assembler,
         SerializableFunction<Object, Object> value,
         @Nullable SerializableFunction<Object, Object> input,
         @Nullable RowForm copied) {

@@ -25,7 +25,7 @@ public abstract class RecordFactory {
     private static final ClassValue<RecordFactory> KNOWN = new ClassValue<>() {
         @Override
         protected RecordFactory computeValue(Class<?> type) {
-            return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(maker(type)));
+            return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(assembler(type)));
         }
     };
 
@@ -40,7 +40,7 @@ public abstract class RecordFactory {
         return KNOWN.get(type);
     }
 
-    private static MethodHandle maker(Class<?> type) {
+    private static MethodHandle assembler(Class<?> type) {
         Class<?>[] types = Arrays.stream(type.getRecordComponents())
                 .map(RecordComponent::getType)
                 .toArray(Class<?>[]::new);
@@ -77,16 +77,17 @@ public abstract class RecordFactory {
      * Creates a record, and throws what its constructor throws. Each component is read at its index from one of the
      * three arrays. Characters and booleans are passed as integers.
      */
-    public abstract Object make(long[] wholes, double[] decimals, @Nullable Object[] objects) throws Throwable;
+    public abstract Object make(long[] integers, double[] decimals, @Nullable Object[] objects) throws Throwable;
 
     /** The template of which each factory class is a copy. */
     static final class Template extends RecordFactory {
 
-        private static final MethodHandle MAKER = TemplateClass.constant(MethodHandles.lookup(), 0, MethodHandle.class);
+        private static final MethodHandle ASSEMBLER =
+                TemplateClass.constant(MethodHandles.lookup(), 0, MethodHandle.class);
 
         @Override
-        public Object make(long[] wholes, double[] decimals, @Nullable Object[] objects) throws Throwable {
-            return (Object) MAKER.invokeExact(wholes, decimals, objects);
+        public Object make(long[] integers, double[] decimals, @Nullable Object[] objects) throws Throwable {
+            return (Object) ASSEMBLER.invokeExact(integers, decimals, objects);
         }
     }
 }

@@ -43,11 +43,11 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     private static final ClassScopedCache<WorkLoops> STEPS = new ClassScopedCache<>();
     private static final ClassScopedCache<Optional<ComputedColumns>> COMPUTED = new ClassScopedCache<>();
 
-    private static final int MAX_MAKERS = 64;
+    private static final int MAX_ASSEMBLERS = 64;
 
     /** The code that creates rows from only some columns. */
     @GuardedBy("itself")
-    private final Map<BitSet, RowAssembler> makers = new LruCache<>(MAX_MAKERS);
+    private final Map<BitSet, RowAssembler> assemblers = new LruCache<>(MAX_ASSEMBLERS);
 
     /** Generated when the first row is stored. */
     private volatile @Nullable RowShredder store;
@@ -124,10 +124,10 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     }
 
     /** Returns the code that creates rows from some columns only. The other parts are null or 0. */
-    public RowAssembler maker(BitSet components) {
+    public RowAssembler assembler(BitSet components) {
         BitSet wanted = (BitSet) components.clone();
-        synchronized (makers) {
-            return makers.computeIfAbsent(wanted, unknown -> RowAssembler.of(form(), wanted, reads().rules()));
+        synchronized (assemblers) {
+            return assemblers.computeIfAbsent(wanted, unknown -> RowAssembler.of(form(), wanted, reads().rules()));
         }
     }
 
@@ -144,7 +144,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     }
 
     /** Returns the code that creates whole rows. */
-    public abstract RowAssembler maker();
+    public abstract RowAssembler assembler();
 
     /** Returns the analysis of functions on these rows. */
     public abstract ComponentReads reads();
@@ -193,7 +193,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         }
 
         @Override
-        public RowAssembler maker() {
+        public RowAssembler assembler() {
             return CODE;
         }
 

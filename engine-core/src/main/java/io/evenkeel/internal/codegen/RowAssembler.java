@@ -47,12 +47,12 @@ public abstract class RowAssembler {
 
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
     public static RowAssembler of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
-        RecordCode made = new RecordCode(RowAssembler.class);
-        made.method("make", MAKE, code -> {
-            new Writing(made, code, wanted, rules.poisons()).load(form, Object.class);
+        RecordCode generated = new RecordCode(RowAssembler.class);
+        generated.method("make", MAKE, code -> {
+            new Writing(generated, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
         });
-        RowAssembler code = (RowAssembler) made.instance();
+        RowAssembler code = (RowAssembler) generated.instance();
         code.inputs = form.columns().stream()
                 .filter(column -> wanted == null || wanted.get(column))
                 .toArray();
@@ -61,7 +61,10 @@ public abstract class RowAssembler {
 
     /** The method being generated. The vectors are local variable 1, and the position is variable 2. */
     private record Writing(
-            RecordCode made, MethodVisitor code, @Nullable BitSet wanted, boolean poisons) {
+            RecordCode generated,
+            MethodVisitor code,
+            @Nullable BitSet wanted,
+            boolean poisons) {
 
         /** Pushes the value of a form as the given argument type. */
         void load(RowForm form, Class<?> argument) {
@@ -79,7 +82,7 @@ public abstract class RowAssembler {
                 load(array);
             } else {
                 Struct record = (Struct) form;
-                made.makeRecord(
+                generated.makeRecord(
                         code, record.shape(), i -> load(record.parts().get(i), RecordCode.argument(record.shape(), i)));
             }
             if (argument != Object.class) {
@@ -89,8 +92,8 @@ public abstract class RowAssembler {
 
         /** Calls a method of its own, so that the JIT has a profile of the nulls in this part alone. */
         private void load(OrNull orNull) {
-            String name = made.helper(MAKE, helper -> {
-                Writing inner = new Writing(made, helper, wanted, poisons);
+            String name = generated.helper(MAKE, helper -> {
+                Writing inner = new Writing(generated, helper, wanted, poisons);
                 Label absent = new Label();
                 inner.load(new Column(orNull.number(), boolean.class), boolean.class);
                 helper.visitJumpInsn(Opcodes.IFEQ, absent);
@@ -104,7 +107,7 @@ public abstract class RowAssembler {
             code.visitVarInsn(Opcodes.ALOAD, 0);
             code.visitVarInsn(Opcodes.ALOAD, 1);
             code.visitVarInsn(Opcodes.ILOAD, 2);
-            made.invoke(code, name, MAKE);
+            generated.invoke(code, name, MAKE);
         }
 
         private void load(RowForm.Logical logical) {
@@ -113,7 +116,7 @@ public abstract class RowAssembler {
                 nothing(Object.class);
                 return;
             }
-            made.load(code, logical.type(), LogicalType.class);
+            generated.load(code, logical.type(), LogicalType.class);
             read(logical.first(), "get", "(I)J");
             if (logical.second() >= 0) {
                 read(logical.second(), "get", "(I)J");
@@ -138,7 +141,7 @@ public abstract class RowAssembler {
         private void load(Elements array) {
             Schema schema = array.schema();
             if (schema != null) {
-                SchemaRowCode.load(made, code, schema, array.parts(), wanted, this::load);
+                SchemaRowCode.load(generated, code, schema, array.parts(), wanted, this::load);
                 return;
             }
             Class<?> element = array.type().getComponentType();

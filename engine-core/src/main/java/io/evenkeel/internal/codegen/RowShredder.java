@@ -50,25 +50,26 @@ public abstract class RowShredder {
     }
 
     static RowShredder of(RowForm form) {
-        RecordCode made = new RecordCode(RowShredder.class);
-        made.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
+        RecordCode generated = new RecordCode(RowShredder.class);
+        generated.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
             Label other = new Label();
-            new Writing(made, code).check(new Part(null, null, 0), form, Object.class, other);
+            new Writing(generated, code).check(new Part(null, null, 0), form, Object.class, other);
             code.visitInsn(Opcodes.ICONST_1);
             code.visitInsn(Opcodes.IRETURN);
-            behind(code, other);
+            branchTarget(code, other);
             code.visitInsn(Opcodes.ICONST_0);
             code.visitInsn(Opcodes.IRETURN);
         });
-        made.method("store", MethodType.methodType(void.class, Object.class, VectorWriter[].class, int.class), code -> {
-            new Writing(made, code).store(new Part(null, null, 0), form);
-            code.visitInsn(Opcodes.RETURN);
-        });
-        return (RowShredder) made.instance();
+        generated.method(
+                "store", MethodType.methodType(void.class, Object.class, VectorWriter[].class, int.class), code -> {
+                    new Writing(generated, code).store(new Part(null, null, 0), form);
+                    code.visitInsn(Opcodes.RETURN);
+                });
+        return (RowShredder) generated.instance();
     }
 
     /** Places a branch target, at which the stack is empty and the only local variables are the arguments. */
-    private static void behind(MethodVisitor code, Label label) {
+    private static void branchTarget(MethodVisitor code, Label label) {
         code.visitLabel(label);
         code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
     }
@@ -76,11 +77,11 @@ public abstract class RowShredder {
     /** A component of a part of the row, or the row itself (local variable 1) if there is no record. */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
-        void load(RecordCode made, MethodVisitor code) {
+        void load(RecordCode generated, MethodVisitor code) {
             if (record == null || shape == null) {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
             } else {
-                made.loadComponent(code, shape, component, () -> record.load(made, code));
+                generated.loadComponent(code, shape, component, () -> record.load(generated, code));
             }
         }
 
@@ -90,7 +91,7 @@ public abstract class RowShredder {
     }
 
     /** The method being generated. The writers are local variable 2, and the position is variable 3. */
-    private record Writing(RecordCode made, MethodVisitor code) {
+    private record Writing(RecordCode generated, MethodVisitor code) {
 
         /** Jumps to {@code other} if a part does not have a form. */
         void check(Part part, RowForm form, Class<?> declared, Label other) {
@@ -102,13 +103,13 @@ public abstract class RowShredder {
                 }
             } else if (form instanceof OrNull orNull) {
                 Label end = new Label();
-                part.load(made, code);
+                part.load(generated, code);
                 code.visitJumpInsn(Opcodes.IFNULL, end);
                 check(part, orNull.form(), declared, other);
-                behind(code, end);
+                branchTarget(code, end);
             } else if (form instanceof RowForm.Logical logical) {
-                made.load(code, logical.type(), LogicalType.class);
-                part.load(made, code);
+                generated.load(code, logical.type(), LogicalType.class);
+                part.load(generated, code);
                 code.visitMethodInsn(
                         Opcodes.INVOKEVIRTUAL,
                         Type.getInternalName(LogicalType.class),
@@ -129,15 +130,15 @@ public abstract class RowShredder {
                 return;
             }
             Label end = new Label();
-            part.load(made, code);
+            part.load(generated, code);
             code.visitJumpInsn(Opcodes.IFNULL, end);
             is(part, type, other);
-            behind(code, end);
+            branchTarget(code, end);
         }
 
         private void is(Part part, Class<?> type, Label other) {
-            part.load(made, code);
-            made.load(code, type, Class.class);
+            part.load(generated, code);
+            generated.load(code, type, Class.class);
             code.visitMethodInsn(
                     Opcodes.INVOKESTATIC,
                     Type.getInternalName(RowShredder.class),
@@ -155,19 +156,19 @@ public abstract class RowShredder {
             } else if (form instanceof OrNull orNull) {
                 Label nothing = new Label();
                 Label end = new Label();
-                part.load(made, code);
+                part.load(generated, code);
                 code.visitJumpInsn(Opcodes.IFNULL, nothing);
                 put(new Column(orNull.number(), boolean.class), () -> code.visitInsn(Opcodes.ICONST_1));
                 store(part, orNull.form());
                 code.visitJumpInsn(Opcodes.GOTO, end);
-                behind(code, nothing);
+                branchTarget(code, nothing);
                 putNothing(orNull);
-                behind(code, end);
+                branchTarget(code, end);
             } else if (form instanceof RowForm.Logical logical) {
                 put(part, logical);
             } else if (form instanceof Column column) {
                 put(column, () -> {
-                    part.load(made, code);
+                    part.load(generated, code);
                     if (column.type().isPrimitive() && !part.isPrimitive()) {
                         unbox(column.type());
                     }
@@ -182,8 +183,8 @@ public abstract class RowShredder {
         }
 
         private void put(Part part, RowForm.Logical logical) {
-            made.load(code, logical.type(), LogicalType.class);
-            part.load(made, code);
+            generated.load(code, logical.type(), LogicalType.class);
+            part.load(generated, code);
             code.visitVarInsn(Opcodes.ALOAD, 2);
             code.visitIntInsn(Opcodes.SIPUSH, logical.first());
             code.visitIntInsn(Opcodes.SIPUSH, logical.second());

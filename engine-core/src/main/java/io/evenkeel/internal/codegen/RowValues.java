@@ -142,7 +142,7 @@ public final class RowValues {
     public void leave(Map<Integer, LateValues> left, Vector[] ofRows) {
         late = left;
         columns = ofRows;
-        left.values().forEach(input -> input.maker().preload(ofRows));
+        left.values().forEach(input -> input.assembler().preload(ofRows));
     }
 
     /** Returns how to evaluate an input that was left to its accumulator, or null if it was evaluated. */

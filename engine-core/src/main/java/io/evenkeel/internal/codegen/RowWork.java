@@ -88,9 +88,9 @@ public record RowWork(
          * result.
          */
         @Nullable
-        RowAssembler maker() {
+        RowAssembler assembler() {
             BitSet read = of == null ? null : of.reads().components(code());
-            return of == null ? null : read == null ? of.maker() : of.maker(read);
+            return of == null ? null : read == null ? of.assembler() : of.assembler(read);
         }
 
         public boolean isPure() {
@@ -168,7 +168,7 @@ public record RowWork(
     }
 
     /** Returns the same work after other steps. */
-    public RowWork behind(List<Step> others) {
+    public RowWork afterSteps(List<Step> others) {
         return new RowWork(others, key, value, inputs);
     }
 

@@ -38,7 +38,7 @@ final class SchemaRowCode {
      * @param loader pushes the value of a form
      */
     static void load(
-            RecordCode made,
+            RecordCode generated,
             MethodVisitor code,
             Schema schema,
             List<RowForm> parts,
@@ -56,11 +56,12 @@ final class SchemaRowCode {
         }
         boolean areTyped = read.stream()
                 .allMatch(i -> hasType(parts.get(i), schema.column(i).type()));
-        made.load(code, creator(areTyped), MethodHandle.class);
-        made.load(code, schema, Schema.class);
+        generated.load(code, creator(areTyped), MethodHandle.class);
+        generated.load(code, schema, Schema.class);
         loader.accept(new RowForm.Elements(Object[].class, values), Object.class);
         if (areTyped) {
-            made.load(code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
+            generated.load(
+                    code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
         }
         String type = (areTyped ? UNCHECKED : CHECKED).toMethodDescriptorString();
         code.visitMethodInsn(
@@ -86,12 +87,12 @@ final class SchemaRowCode {
     }
 
     private static Object index(Schema schema, List<Integer> columns) {
-        RecordCode made = new RecordCode(ColumnIndex.class);
-        made.method("of", MethodType.methodType(int.class, String.class), code -> {
+        RecordCode generated = new RecordCode(ColumnIndex.class);
+        generated.method("of", MethodType.methodType(int.class, String.class), code -> {
             for (int column : columns) {
                 Label other = new Label();
                 code.visitVarInsn(Opcodes.ALOAD, 1);
-                made.load(code, schema.column(column).name().intern(), String.class);
+                generated.load(code, schema.column(column).name().intern(), String.class);
                 code.visitJumpInsn(Opcodes.IF_ACMPNE, other);
                 code.visitLdcInsn(column);
                 code.visitInsn(Opcodes.IRETURN);
@@ -101,6 +102,6 @@ final class SchemaRowCode {
             code.visitInsn(Opcodes.ICONST_M1);
             code.visitInsn(Opcodes.IRETURN);
         });
-        return made.instance();
+        return generated.instance();
     }
 }

@@ -8,17 +8,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a list of steps by index, from which a loop class initialises its constants. Immutable. */
-record StepCode(List<RowWork.Step> steps, List<Optional<RowAssembler>> makers) {
+record StepCode(List<RowWork.Step> steps, List<Optional<RowAssembler>> assemblers) {
 
     StepCode(List<RowWork.Step> steps) {
         this(
                 steps,
-                steps.stream().map(step -> Optional.ofNullable(step.maker())).toList());
+                steps.stream()
+                        .map(step -> Optional.ofNullable(step.assembler()))
+                        .toList());
     }
 
     /** Loads the lazy vectors that the steps read. */
     void preload(Vector[] columns) {
-        makers.forEach(maker -> maker.ifPresent(code -> code.preload(columns)));
+        assemblers.forEach(assembler -> assembler.ifPresent(code -> code.preload(columns)));
     }
 
     /** Returns the {@linkplain RowWork.Step#mark mark} of the first step. */
@@ -34,8 +36,8 @@ record StepCode(List<RowWork.Step> steps, List<Optional<RowAssembler>> makers) {
      * Returns the code that creates a step's argument; null if there is no such step or it takes the previous result.
      */
     @Nullable
-    RowAssembler maker(int step) {
-        return step < count() ? makers.get(step).orElse(null) : null;
+    RowAssembler assembler(int step) {
+        return step < count() ? assemblers.get(step).orElse(null) : null;
     }
 
     @Nullable

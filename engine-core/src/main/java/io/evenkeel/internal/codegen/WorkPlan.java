@@ -3,7 +3,7 @@ package io.evenkeel.internal.codegen;
 import io.evenkeel.internal.codegen.ComponentReads.Reads;
 import io.evenkeel.internal.codegen.RowWork.Input;
 import io.evenkeel.internal.codegen.RowWork.Kind;
-import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.lambda.PrunedParts;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -58,26 +58,27 @@ public record WorkPlan(
             Input input = work.inputs().get(i);
             Reads read = input.reads(reads, values);
             copied[i] = late.containsKey(i) ? CopiedParts.NONE : copied(input, read);
-            boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
+            boolean isUnused = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
-                RowAssembler maker = read.components() == null ? records.maker() : records.maker(read.components());
-                late.put(i, new LateValues(records.form(), maker, work.value(), input.function(), read.part()));
+                RowAssembler assembler =
+                        read.components() == null ? records.assembler() : records.assembler(read.components());
+                late.put(i, new LateValues(records.form(), assembler, work.value(), input.function(), read.part()));
             }
-            boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
+            boolean isCalled = copied[i] == CopiedParts.NONE && !isUnused && !late.containsKey(i);
             called.add(isCalled && i < RowWork.MAX_INPUTS);
             if (isCalled && i >= RowWork.MAX_INPUTS) {
                 RowForm value = values.part();
                 if (value == null || !read.isPure() || read.components() == null || input.function() == null) {
                     return Optional.empty();
                 }
-                RowAssembler maker = records.on(value).maker(read.components());
-                further.add(new Further(i, input.kind(), InputLoops.of(maker, input.function())));
+                RowAssembler assembler = records.on(value).assembler(read.components());
+                further.add(new Further(i, input.kind(), InputLoops.of(assembler, input.function())));
             }
         }
         Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called, false);
         boolean hasLoops = !work.steps().stream().allMatch(RowWork.Step::isSelection) || rest.key() || rest.value();
         return Optional.of(new WorkPlan(
-                hasLoops ? WorkLoops.of(work, rest, isMapped ? null : maker(records, work, rest, values)) : null,
+                hasLoops ? WorkLoops.of(work, rest, isMapped ? null : assembler(records, work, rest, values)) : null,
                 new CopiedParts(
                         isKeyCopied ? key.copied() : CopiedParts.NONE,
                         key.given(),
@@ -101,16 +102,16 @@ public record WorkPlan(
         Map<Integer, LateValues> late = new HashMap<>();
         if (sums.size() > 2) {
             BitSet read = RowWork.componentsRead(records.reads(), work.value(), List.copyOf(sums.values()));
-            RowAssembler maker = read == null ? records.maker() : records.maker(read);
-            sums.forEach(
-                    (i, sum) -> late.put(i, new LateValues(records.form(), maker, work.value(), sum.function(), null)));
+            RowAssembler assembler = read == null ? records.assembler() : records.assembler(read);
+            sums.forEach((i, sum) ->
+                    late.put(i, new LateValues(records.form(), assembler, work.value(), sum.function(), null)));
         }
         return late;
     }
 
     /** Returns whether all functions from a row to an input are pure. */
     private static boolean isPure(Input input, Reads values, Reads read) {
-        if (input.function() == null || input.function() instanceof SomeParts) {
+        if (input.function() == null || input.function() instanceof PrunedParts) {
             return values.isPure() || values.isPart();
         }
         return values.isPart() && (read.isPure() || read.isPart());
@@ -123,7 +124,7 @@ public record WorkPlan(
     }
 
     /** Returns the code that creates rows from the columns that the called functions read. */
-    private static RowAssembler maker(RecordLoops records, RowWork work, Called called, Reads values) {
+    private static RowAssembler assembler(RecordLoops records, RowWork work, Called called, Reads values) {
         ComponentReads reads = records.reads();
         BitSet all = new BitSet();
         boolean isKnown = !called.key() || RowWork.add(reads.of(work.key()), all);
@@ -131,6 +132,6 @@ public record WorkPlan(
             isKnown &=
                     !called.inputs().get(i) || RowWork.add(work.inputs().get(i).reads(reads, values), all);
         }
-        return isKnown ? records.maker(all) : records.maker();
+        return isKnown ? records.assembler(all) : records.assembler();
     }
 }

@@ -33,7 +33,7 @@ final class RunTotals implements EventListener {
             if (ended.problem().isEmpty()) {
                 malformed += ended.metrics().malformedInputs();
                 leftOut += ended.added().stream()
-                        .filter(update -> update.name().equals(LeftOutRows.NAME))
+                        .filter(update -> update.name().equals(SkippedRowCounters.NAME))
                         .mapToLong(AccumulatorUpdate::amount)
                         .sum();
             }

@@ -40,7 +40,7 @@ final class EngineFunctions {
 
     /** Returns the result of such a function; empty if its bytecode is to be followed. */
     static Optional<Value> apply(Object function, Value argument, Findings findings, ValueOperations values) {
-        if (function instanceof SomeParts some) {
+        if (function instanceof PrunedParts some) {
             findings.read(argument, some.read());
             return Optional.of(Computed.UNKNOWN);
         }

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.internal.exec.operator.DrawingOperator;
-import io.evenkeel.internal.exec.operator.RowDraws;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
 import io.evenkeel.internal.exec.operator.RowOffsets.Measure;
 import io.evenkeel.internal.exec.operator.RowOffsets.Origin;
+import io.evenkeel.internal.exec.operator.RowRandom;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PipeNode;
@@ -31,7 +31,7 @@ final class AssignSampleOffsets implements Rule {
     }
 
     static boolean isSample(PlanNode node) {
-        return node instanceof PipeNode pipe && pipe.operator() instanceof DrawingOperator;
+        return node instanceof PipeNode pipe && pipe.operator() instanceof RandomOperator;
     }
 
     @Override
@@ -56,12 +56,12 @@ final class AssignSampleOffsets implements Rule {
         }
         for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof PipeNode pipe
-                    && pipe.operator() instanceof DrawingOperator<?, ?> sample
+                    && pipe.operator() instanceof RandomOperator<?, ?> sample
                     && !sample.offsets().areKnown()) {
                 List<Origin> offsets = new ArrayList<>();
                 int number = 0;
                 for (PlanNode origin : SampleOrigins.of(pipe.input())) {
-                    addOffsets(origin, RowDraws.origin(number++), pipe.callSite(), offsets);
+                    addOffsets(origin, RowRandom.origin(number++), pipe.callSite(), offsets);
                 }
                 sample.offsets().settle(offsets);
             }

@@ -120,7 +120,7 @@ final class BroadcastSmallSide extends OptionalRule {
     /** Returns whether the engine chose the partitions of a join, and a side that it could probe with has as many. */
     private static boolean keepsCount(ReduceNode join) {
         return join.exchanges().get(0).partitioning() instanceof Partitioning.Hash hash
-                && !hash.isCountGiven()
+                && !hash.isCountExplicit()
                 && join.exchanges().stream().anyMatch(side -> side.input().partitions() == join.partitions());
     }
 

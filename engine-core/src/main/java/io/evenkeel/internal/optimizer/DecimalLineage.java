@@ -91,7 +91,7 @@ public final class DecimalLineage {
         if (operator instanceof ReduceOperator.Rows || operator instanceof ReduceOperator.Sort) {
             return first.part(VALUE);
         } else if (operator instanceof ReduceOperator.AnyJoin join) {
-            return join.type().givesPairs()
+            return join.type().emitsPairs()
                     ? pair(keys, pair(first.part(VALUE), sides.get(1).part(VALUE)))
                     : first;
         } else if (operator instanceof ReduceOperator.Window) {
@@ -99,7 +99,7 @@ public final class DecimalLineage {
         } else if (operator instanceof ReduceOperator.Pairs) {
             return first;
         }
-        return operator.traits().givesKeys() ? pair(keys, DecimalTypes.NONE) : DecimalTypes.NONE;
+        return operator.traits().emitsKeys() ? pair(keys, DecimalTypes.NONE) : DecimalTypes.NONE;
     }
 
     private static DecimalTypes applied(SerializableFunction<?, ?> function, DecimalTypes input) {

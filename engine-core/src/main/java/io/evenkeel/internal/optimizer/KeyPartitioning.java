@@ -119,7 +119,7 @@ public final class KeyPartitioning implements PlanVisitor<Optional<Partitioning>
         }
         ExchangeNode exchange = node.exchanges().get(0);
         SerializableFunction<?, ?> value = exchange.value();
-        boolean keepsKey = traits.givesKeys()
+        boolean keepsKey = traits.emitsKeys()
                 || (value instanceof Projections.ToPair<?, ?, ?> toPair
                         && toPair.key().equals(exchange.key()));
         return keepsKey && key instanceof Projections.PairKey && keepsEqualKeysTogether(exchange.partitioning())

@@ -272,6 +272,6 @@ public final class Materializations {
     private static boolean mayBeBroadcast(ReduceNode reduce) {
         return reduce.operator() instanceof ReduceOperator.ConditionalJoin
                 || (reduce.operator() instanceof ReduceOperator.Join join
-                        && join.type().givesPairs());
+                        && join.type().emitsPairs());
     }
 }

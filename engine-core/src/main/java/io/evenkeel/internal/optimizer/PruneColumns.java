@@ -2,8 +2,8 @@ package io.evenkeel.internal.optimizer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codegen.SomeComponents;
-import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.codegen.PrunedComponents;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
@@ -53,14 +53,14 @@ final class PruneColumns extends OptionalRule {
 
     /** Returns whether a function only declares the columns that are read. */
     static boolean isSelection(Object function) {
-        return function instanceof SomeComponents || function instanceof SomeParts;
+        return function instanceof PrunedComponents || function instanceof PrunedParts;
     }
 
     /** Returns whether a selection has all columns of another one of the same rows. */
     private static boolean covers(Object selection, Object wanted) {
-        return selection instanceof SomeParts some
-                ? some.read().and(((SomeParts) wanted).read()).equals(some.read())
-                : ((SomeComponents) selection).covers((SomeComponents) wanted);
+        return selection instanceof PrunedParts some
+                ? some.read().and(((PrunedParts) wanted).read()).equals(some.read())
+                : ((PrunedComponents) selection).covers((PrunedComponents) wanted);
     }
 
     @Override

@@ -178,7 +178,7 @@ final class RequiredColumns {
                     .and(join.match().partsRead(side == 0));
         } else if (operator instanceof ReduceOperator.Join join) {
             PartsRead ofValues = ofRows.value();
-            if (!join.type().givesPairs()) {
+            if (!join.type().emitsPairs()) {
                 return side == 0 ? ofValues : PartsRead.NOTHING; // only the keys of the right rows matter
             }
             return side == 0 ? ofValues.key() : ofValues.value();

@@ -2,9 +2,9 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.operator.ContentOperator;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.NumberOperator;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -69,7 +69,7 @@ public final class SamplePlacement {
     }
 
     /** Returns the plan with a sampling operator appended. Repeated calls sample the same rows. */
-    public PlanNode draw(DrawingOperator<?, ?> operator) {
+    public PlanNode draw(RandomOperator<?, ?> operator) {
         Determinism promise =
                 input.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;
         PlanNode drawn = new PipeNode(factory.newNode(), site, input, operator, promise);

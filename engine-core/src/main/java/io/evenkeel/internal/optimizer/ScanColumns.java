@@ -5,7 +5,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -79,7 +79,7 @@ final class ScanColumns {
     }
 
     private static boolean samples(Reader reader) {
-        return reader.node() instanceof PipeNode pipe && pipe.operator() instanceof DrawingOperator;
+        return reader.node() instanceof PipeNode pipe && pipe.operator() instanceof RandomOperator;
     }
 
     /** The value function of an exchange, with the inputs that its combiner derives from the value. */

@@ -7,7 +7,7 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.lambda.PartsRead;
-import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
@@ -60,6 +60,6 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
         if (!haveSchema) {
             return reads.some(read).map(some -> some);
         }
-        return reads.both(null, read) == null ? Optional.empty() : Optional.of(new SomeParts(read));
+        return reads.both(null, read) == null ? Optional.empty() : Optional.of(new PrunedParts(read));
     }
 }

@@ -219,7 +219,7 @@ public final class SchemaLineage {
         } else if (operator instanceof ReduceOperator.Aggregate aggregate) {
             return combined(aggregate.combiner(), common(sides));
         } else if (operator instanceof ReduceOperator.AnyJoin join) {
-            return join.type().givesPairs() ? Known.NOTHING : first;
+            return join.type().emitsPairs() ? Known.NOTHING : first;
         } else if (operator instanceof ReduceOperator.Group) {
             return Known.ofGroup(common(sides).value());
         } else if (operator instanceof ReduceOperator.Cogroup) {

@@ -29,7 +29,7 @@ public enum JoinType {
     }
 
     /** Returns whether its rows are pairs of a left and a right value; otherwise they are left rows. */
-    public boolean givesPairs() {
+    public boolean emitsPairs() {
         return switch (this) {
             case INNER, LEFT_OUTER, RIGHT_OUTER, FULL_OUTER -> true;
             case SEMI, ANTI, SUBTRACT -> false;

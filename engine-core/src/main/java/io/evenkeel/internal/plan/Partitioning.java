@@ -19,10 +19,10 @@ public sealed interface Partitioning {
     Partitioning withPartitions(int partitions);
 
     /** Returns whether the user specified the number of reducers. */
-    boolean isCountGiven();
+    boolean isCountExplicit();
 
     /** By the structural hash of the key. Immutable. */
-    record Hash(int partitions, boolean isCountGiven) implements Partitioning {
+    record Hash(int partitions, boolean isCountExplicit) implements Partitioning {
 
         /** Creates a partitioning whose number of reducers the engine chose. */
         public Hash(int partitions) {
@@ -54,7 +54,7 @@ public sealed interface Partitioning {
         }
 
         @Override
-        public boolean isCountGiven() {
+        public boolean isCountExplicit() {
             return true;
         }
     }
@@ -84,7 +84,7 @@ public sealed interface Partitioning {
         }
 
         @Override
-        public boolean isCountGiven() {
+        public boolean isCountExplicit() {
             return true;
         }
     }
@@ -94,7 +94,8 @@ public sealed interface Partitioning {
      * they are part of the lineage and never change. A range includes its upper bound; a bound that occurs twice gets a
      * range of its own. Thread-safe.
      */
-    record Range(int partitions, boolean isCountGiven, Comparator<Object> order, AtomicReference<List<Object>> bounds)
+    record Range(
+            int partitions, boolean isCountExplicit, Comparator<Object> order, AtomicReference<List<Object>> bounds)
             implements Partitioning {
         /** Creates a partitioning whose number of reducers the engine chose. */
         public Range(int partitions, Comparator<Object> order) {

@@ -49,14 +49,14 @@ public sealed interface ReduceOperator extends Serializable {
     /**
      * The properties that plans and rules need of every kind.
      *
-     * @param givesKeys whether its output rows are pairs with their shuffle key, so that the output is partitioned by
+     * @param emitsKeys whether its output rows are pairs with their shuffle key, so that the output is partitioned by
      *     key
      * @param scattersNullKeys whether rows with a null key may be in any output partition
      * @param orderDependsOnMemory whether its row order changes when memory is short
      * @param splittable inputs that may be read in parts: the parts of one, each with all of the others, make up the
      *     result
      */
-    record Traits(boolean givesKeys, boolean scattersNullKeys, boolean orderDependsOnMemory, Set<Integer> splittable) {
+    record Traits(boolean emitsKeys, boolean scattersNullKeys, boolean orderDependsOnMemory, Set<Integer> splittable) {
 
         /** Copies the inputs. */
         public Traits {
@@ -324,7 +324,7 @@ public sealed interface ReduceOperator extends Serializable {
             if (!type.keepsRight()) {
                 splittable.add(0); // a left row matches all right rows of its key within its part
             }
-            if (type.givesPairs() && !type.keepsLeft()) {
+            if (type.emitsPairs() && !type.keepsLeft()) {
                 splittable.add(1); // likewise for a right row; and no left row is emitted alone
             }
             boolean scattersNullKeys = !type.matchesNull() && (type.keepsLeft() || type.keepsRight());

@@ -156,13 +156,13 @@ final class StepOpener implements Closeable {
             while (found.isEmpty()) {
                 found = advance();
             }
-            List<PlacedPipes.Pipe> placed = new ArrayList<>();
+            List<RowPositionTracking.Pipe> placed = new ArrayList<>();
             for (int next = pipes.size() - 1; next >= 0; next--) {
                 Place pipe = pipes.get(next);
-                placed.add(new PlacedPipes.Pipe(operator(pipe.step()), pipe.partition()));
+                placed.add(new RowPositionTracking.Pipe(operator(pipe.step()), pipe.partition()));
             }
             return task.splitter()
-                    .pipe(found.get(), share, PlacedPipes.of(placed), StepOpener.this::contextOf, endsInOutput);
+                    .pipe(found.get(), share, RowPositionTracking.of(placed), StepOpener.this::contextOf, endsInOutput);
         }
 
         @SuppressWarnings("unchecked") // rows have the user's declared types

@@ -60,7 +60,7 @@ final class SubtaskMessages {
         } else if (output instanceof SubtaskRun.Answer answer) {
             return new Answer(Answers.encode(answer.value(), codecs));
         } else if (output instanceof SubtaskRun.End end) {
-            return new End(end.report(), AddedAmounts.encode(end.added(), codecs));
+            return new End(end.report(), AccumulatorUpdates.encode(end.added(), codecs));
         }
         return (Serializable) output;
     }
@@ -74,7 +74,7 @@ final class SubtaskMessages {
             return new SubtaskRun.Answer(Answers.decode(answer.answer(), codecs));
         } else if (output instanceof End end) {
             return new SubtaskRun.End(
-                    end.report(), AddedAmounts.decode(end.added(), codecs), new LastRow(services.columnRules()));
+                    end.report(), AccumulatorUpdates.decode(end.added(), codecs), new LastRow(services.columnRules()));
         }
         return output;
     }

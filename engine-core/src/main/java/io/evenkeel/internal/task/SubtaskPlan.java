@@ -6,13 +6,13 @@ import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.join.BroadcastJoinOperator;
 import io.evenkeel.internal.exec.join.RuntimeFilterOperator;
 import io.evenkeel.internal.exec.operator.BuiltInAction;
-import io.evenkeel.internal.exec.operator.DrawingOperator;
 import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.NumberOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
+import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.straggler.StatelessCode;
@@ -77,7 +77,7 @@ record SubtaskPlan(List<Integer> steps, boolean runsOutput, boolean waits, boole
     private static boolean mayReadAhead(StageProgram program, int first) {
         for (Step step : program.steps().subList(first, program.steps().size())) {
             if (step instanceof Step.PipeStep pipe
-                    && (pipe.operator() instanceof DrawingOperator || !readsAllRows(pipe.operator()))) {
+                    && (pipe.operator() instanceof RandomOperator || !readsAllRows(pipe.operator()))) {
                 return false;
             } else if (step instanceof Step.MergeStep merge
                     && !(merge.operator() instanceof MergeOperator.Coalesce

@@ -96,7 +96,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     Records<Object> pipe(
             Records<Object> origin,
             double share,
-            List<PlacedPipes.Pipe> pipes,
+            List<RowPositionTracking.Pipe> pipes,
             IntFunction<TaskContext> contexts,
             boolean endsInOutput)
             throws Exception {

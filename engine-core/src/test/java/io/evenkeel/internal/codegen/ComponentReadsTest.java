@@ -188,7 +188,7 @@ class ComponentReadsTest {
 
     @Test
     void aSingleRecordIsEmptiedAsThoseInColumnsAre() {
-        SomeComponents some = new SomeComponents(Four.class.getName().replace('.', '/'), bits(1, 2));
+        PrunedComponents some = new PrunedComponents(Four.class.getName().replace('.', '/'), bits(1, 2));
 
         assertThat(some.emptied(new Four(1, "a", 2, "b"))).isEqualTo(new Four(0, "a", 2, null));
         assertThat(some.emptied("no record")).isEqualTo("no record");

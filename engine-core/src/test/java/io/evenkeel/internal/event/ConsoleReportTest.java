@@ -190,8 +190,8 @@ class ConsoleReportTest {
         ConsoleReport report = report(ConsoleSettings.Level.SUMMARY);
         TaskCounters counters = new TaskCounters();
         counters.addMalformedInputs(5);
-        List<AccumulatorUpdate> added =
-                List.of(new AccumulatorUpdate(1, LeftOutRows.NAME, 3), new AccumulatorUpdate(2, "of the program", 9));
+        List<AccumulatorUpdate> added = List.of(
+                new AccumulatorUpdate(1, SkippedRowCounters.NAME, 3), new AccumulatorUpdate(2, "of the program", 9));
         report.on(new EngineEvent.TaskEnded(task(0), EXECUTOR, Optional.empty(), counters.snapshot(7), added));
         report.close();
         assertThat(text()).contains(", 3 bad rows left out, 2 lines repaired, ");

@@ -44,7 +44,7 @@ class PrelinkerTest {
                             .getNestHost())
                     .isEqualTo(prelinked);
             assertThat(RecordShape.of(loader.loadClass(prelinked.getName() + "$References"))
-                            .compilersEquality())
+                            .hasGeneratedEquals())
                     .isTrue();
         }
     }

@@ -167,7 +167,7 @@ final class ShuffledJoinTest {
         List<String> rows = new ArrayList<>();
         for (Pair<Integer, String> l : left) {
             List<Pair<Integer, String>> matches = rights.getOrDefault(Optional.ofNullable(l.key()), List.of());
-            if (!type.givesPairs()) {
+            if (!type.emitsPairs()) {
                 if (matches.isEmpty() == type.keepsLeft()) {
                     rows.add(l.toString());
                 }
@@ -178,7 +178,7 @@ final class ShuffledJoinTest {
                 rows.add(pair(l.key(), l.value(), null));
             }
         }
-        if (type.givesPairs() && type.keepsRight()) {
+        if (type.emitsPairs() && type.keepsRight()) {
             right.stream()
                     .filter(r -> !lefts.containsKey(Optional.ofNullable(r.key())))
                     .forEach(r -> rows.add(pair(r.key(), null, r.value())));

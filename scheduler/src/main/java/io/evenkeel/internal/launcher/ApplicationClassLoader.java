@@ -57,10 +57,10 @@ public final class ApplicationClassLoader extends URLClassLoader {
     }
 
     /** Returns its class path, for other processes. */
-    public ProgramPlaces places() {
+    public ProgramLocations places() {
         Map<String, String> paths = new LinkedHashMap<>();
         files.forEach((name, path) -> paths.put(name, path.toAbsolutePath().toString()));
-        return new ProgramPlaces(
+        return new ProgramLocations(
                 Arrays.stream(getURLs()).map(URL::toExternalForm).toList(),
                 paths,
                 nativeDirectories.stream()

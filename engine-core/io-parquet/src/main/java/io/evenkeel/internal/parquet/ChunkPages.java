@@ -50,7 +50,7 @@ final class ChunkPages {
      *
      * @param header the type-specific header
      */
-    record Page(int kind, ThriftStruct header, PageBytes packed, int plainBytes) {}
+    record Page(int kind, ThriftStruct header, PageBytes compressed, int uncompressedBytes) {}
 
     /**
      * @param aheadBytes the number of bytes to read ahead
@@ -88,10 +88,10 @@ final class ChunkPages {
                 }
             }
             require(length);
-            PageBytes packed = read.part(length);
+            PageBytes compressed = read.part(length);
             if (kind == DATA || kind == DICTIONARY || kind == DATA_V2) {
-                verify(header, packed);
-                return new Page(kind, header.struct(OF_KIND + kind), packed, header.count(PLAIN_BYTES));
+                verify(header, compressed);
+                return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES));
             }
         }
     }
@@ -129,10 +129,10 @@ final class ChunkPages {
         read = new PageBytes(buffer, 0, kept + more);
     }
 
-    private void verify(ThriftStruct header, PageBytes packed) throws IOException {
+    private void verify(ThriftStruct header, PageBytes compressed) throws IOException {
         if (header.has(CHECKSUM)) {
             checksum.reset();
-            checksum.update(packed.array(), packed.position(), packed.remaining());
+            checksum.update(compressed.array(), compressed.position(), compressed.remaining());
             if ((int) checksum.getValue() != (int) header.number(CHECKSUM)) {
                 throw new IOException("could not verify " + (header.count(KIND) == DICTIONARY ? "dictionary " : "")
                         + "page integrity, CRC checksum verification failed");
@@ -140,13 +140,14 @@ final class ChunkPages {
         }
     }
 
-    /** Decompresses the rest of a page to {@code plainBytes} bytes. */
-    PageBytes unpack(PageBytes packed, int plainBytes) throws IOException {
+    /** Decompresses the rest of a page to {@code uncompressedBytes} bytes. */
+    PageBytes decompress(PageBytes compressed, int uncompressedBytes) throws IOException {
         if (codec == CompressionCodecName.UNCOMPRESSED) {
-            return packed;
+            return compressed;
         }
-        plain = PageBytes.room(plain, plainBytes);
-        PageCodecs.unpack(codec, packed.array(), packed.position(), packed.remaining(), plain, plainBytes);
-        return new PageBytes(plain, 0, plainBytes);
+        plain = PageBytes.room(plain, uncompressedBytes);
+        PageCodecs.decompress(
+                codec, compressed.array(), compressed.position(), compressed.remaining(), plain, uncompressedBytes);
+        return new PageBytes(plain, 0, uncompressedBytes);
     }
 }

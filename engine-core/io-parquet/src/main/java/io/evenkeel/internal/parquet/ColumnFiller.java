@@ -66,7 +66,7 @@ final class ColumnFiller {
     /** The position in the batch of the next value, and the error if that value was rejected. */
     private int at;
 
-    private @Nullable RuntimeException refusal;
+    private @Nullable RuntimeException rejection;
 
     /**
      * @param type the class of the component's values, or of its list elements
@@ -144,7 +144,7 @@ final class ColumnFiller {
         }
         at += read;
         if (read < wanted || rows < taken) {
-            throw refusal != null ? refusal : RecordReading.nullIn(reading.place(), component);
+            throw rejection != null ? rejection : RecordReading.nullIn(reading.place(), component);
         }
     }
 
@@ -241,10 +241,10 @@ final class ColumnFiller {
             return true;
         }
         Object value = isNull ? declared(null) : value(dictionary, id);
-        if (value != ValueParser.REFUSED) {
+        if (value != ValueParser.REJECTED) {
             into.set(position, value);
         }
-        return value != ValueParser.REFUSED;
+        return value != ValueParser.REJECTED;
     }
 
     /** Returns the dictionary ids of the page, or null if it is not dictionary-encoded. */
@@ -298,8 +298,8 @@ final class ColumnFiller {
         try {
             return isConverted ? component.fromStored(stored) : stored;
         } catch (RowCreationException e) {
-            refusal = new BadValueException("", e.reason());
-            return ValueParser.REFUSED;
+            rejection = new BadValueException("", e.reason());
+            return ValueParser.REJECTED;
         }
     }
 
@@ -323,8 +323,8 @@ final class ColumnFiller {
             }
             return declared(last);
         } catch (RuntimeException e) {
-            refusal = e;
-            return ValueParser.REFUSED;
+            rejection = e;
+            return ValueParser.REJECTED;
         }
     }
 }

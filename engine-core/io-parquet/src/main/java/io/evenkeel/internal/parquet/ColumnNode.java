@@ -45,7 +45,7 @@ final class ColumnNode {
     private boolean isOpen;
 
     /** Whether a primitive may be null in the current row group, which rejects the row. */
-    private boolean mayBeRefused;
+    private boolean mayBeRejected;
 
     /** The null flag of a nested row, which is set from the definition levels of one of its columns. */
     record Flag(ComponentWriter row, int level) {}
@@ -144,23 +144,23 @@ final class ColumnNode {
             if (chunk == null) {
                 throw new IllegalArgumentException("it has no rows of column " + scalar.place());
             }
-            mayBeRefused =
+            mayBeRejected =
                     isPrimitive && level > parentLevel && !footer.withoutNulls().contains(chunk);
         } else {
-            mayBeRefused = reading instanceof FixedReading fixed
+            mayBeRejected = reading instanceof FixedReading fixed
                     ? isPrimitive && fixed.value() == null
-                    : children.stream().anyMatch(child -> child.mayBeRefused);
+                    : children.stream().anyMatch(child -> child.mayBeRejected);
         }
     }
 
     /** Returns whether all rows must be read to detect a null that rejects one. */
-    boolean mayBeRefused() {
-        return mayBeRefused;
+    boolean mayBeRejected() {
+        return mayBeRejected;
     }
 
     /** Returns whether it is used, or must be checked. */
     boolean isRead(ComponentWriter column) {
-        return column.isWanted() || mayBeRefused;
+        return column.isWanted() || mayBeRejected;
     }
 
     /** Passes each single value or constant below it to a consumer, with its writer. */
@@ -229,7 +229,7 @@ final class ColumnNode {
             readLists(elements, into, rows, flags, pages);
         } else if (!(reading instanceof FixedReading fixed)) {
             readChildren(into, rows, flags, pages);
-        } else if (!mayBeRefused) {
+        } else if (!mayBeRejected) {
             into.repeat(fixed.value(), rows.at(), rows.size());
         } else if (rows.size() > 0) {
             rows.fail(0, RecordReading.nullIn(property.name(), property));

@@ -28,7 +28,7 @@ final class DeltaSlices {
     }
 
     void slice(PageBytes page, Slices into, int count) {
-        into.lieIn(page.array());
+        into.pointInto(page.array());
         for (int i = 0; i < count; i++) {
             int length = lengths.readInt(Integer.BYTES);
             into.starts()[i] = page.take(length);
@@ -59,6 +59,6 @@ final class DeltaSlices {
             slices.lengths()[i] = lastLength;
             end += lastLength;
         }
-        slices.lieIn(whole);
+        slices.pointInto(whole);
     }
 }

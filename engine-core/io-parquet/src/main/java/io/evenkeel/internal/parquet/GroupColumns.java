@@ -290,7 +290,7 @@ final class GroupColumns implements Closeable {
                     tested.put(writer, leaf);
                 }
             }));
-            boolean mayPrune = !tested.isEmpty() && columns.values().stream().noneMatch(ColumnNode::mayBeRefused);
+            boolean mayPrune = !tested.isEmpty() && columns.values().stream().noneMatch(ColumnNode::mayBeRejected);
             admitted = mayPrune ? statistics.admitted(group, filter::admits, tested) : new TreeMap<>(Map.of(0L, true));
         }
         return skipUnless(admitted);
@@ -317,7 +317,7 @@ final class GroupColumns implements Closeable {
 
     private boolean isEager(ScanFilter filter, int component) {
         return filter.reads(component)
-                || Objects.requireNonNull(columns.get(component)).mayBeRefused();
+                || Objects.requireNonNull(columns.get(component)).mayBeRejected();
     }
 
     private void readSelected(ScanFilter filter, int count) throws IOException {

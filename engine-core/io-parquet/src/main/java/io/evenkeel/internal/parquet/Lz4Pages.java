@@ -24,23 +24,23 @@ final class Lz4Pages {
     private Lz4Pages() {}
 
     /** Decompresses as much of a page as fits in the buffer, and returns its length. */
-    static int unpack(byte[] packed, byte[] plain) throws IOException {
-        if (isUnpackedAsHadoop(packed, plain)) {
+    static int decompress(byte[] compressed, byte[] plain) throws IOException {
+        if (isUnpackedAsHadoop(compressed, plain)) {
             return plain.length;
         }
-        if (packed.length >= Integer.BYTES
-                && ByteBuffer.wrap(packed).order(ByteOrder.LITTLE_ENDIAN).getInt() == FRAME_MAGIC) {
-            try (InputStream in = new LZ4FrameInputStream(new ByteArrayInputStream(packed))) {
+        if (compressed.length >= Integer.BYTES
+                && ByteBuffer.wrap(compressed).order(ByteOrder.LITTLE_ENDIAN).getInt() == FRAME_MAGIC) {
+            try (InputStream in = new LZ4FrameInputStream(new ByteArrayInputStream(compressed))) {
                 int length = in.readNBytes(plain, 0, plain.length);
                 return in.read() < 0 ? length : length + 1;
             }
         }
-        return Lz4.decompressor().decompress(packed, plain);
+        return Lz4.decompressor().decompress(compressed, plain);
     }
 
     /** Tries Hadoop's framing. Returns false for other formats, whose sizes never add up exactly. */
-    private static boolean isUnpackedAsHadoop(byte[] packed, byte[] plain) {
-        ByteBuffer in = ByteBuffer.wrap(packed);
+    private static boolean isUnpackedAsHadoop(byte[] compressed, byte[] plain) {
+        ByteBuffer in = ByteBuffer.wrap(compressed);
         int to = 0;
         int end = 0;
         while (in.remaining() >= Integer.BYTES) {
@@ -56,7 +56,7 @@ final class Lz4Pages {
                 return false;
             }
             try {
-                to += Lz4.decompressor().decompress(packed, in.position(), size, plain, to, end - to);
+                to += Lz4.decompressor().decompress(compressed, in.position(), size, plain, to, end - to);
             } catch (LZ4Exception e) {
                 return false;
             }

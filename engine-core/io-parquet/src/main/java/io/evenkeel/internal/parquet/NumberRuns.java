@@ -36,7 +36,7 @@ final class NumberRuns {
     }
 
     /** Returns a decoder of bit-packed values without a run header. */
-    static NumberRuns packed(PageBytes in, int width) {
+    static NumberRuns bitPacked(PageBytes in, int width) {
         NumberRuns runs = new NumberRuns(in, width);
         runs.beginPacked(in.remaining());
         return runs;

@@ -95,7 +95,7 @@ final class PageBytes {
 
     /** Reads plain values of {@code width} bytes each, or length-prefixed values if {@code width} is 0. */
     void slice(int width, Slices into, int count) {
-        into.lieIn(array);
+        into.pointInto(array);
         int[] starts = into.starts();
         int[] lengths = into.lengths();
         for (int i = 0; i < count; i++) {

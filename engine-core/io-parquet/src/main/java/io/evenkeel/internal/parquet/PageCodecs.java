@@ -55,21 +55,22 @@ final class PageCodecs implements CompressionCodecFactory {
     public BytesInputDecompressor getDecompressor(CompressionCodecName name) {
         return new BytesInputDecompressor() {
             @Override
-            public BytesInput decompress(BytesInput bytes, int plainBytes) throws IOException {
+            public BytesInput decompress(BytesInput bytes, int uncompressedBytes) throws IOException {
                 return name == CompressionCodecName.UNCOMPRESSED
                         ? bytes
-                        : BytesInput.from(unpack(name, all(bytes), plainBytes), 0, plainBytes);
+                        : BytesInput.from(
+                                PageCodecs.decompress(name, all(bytes), uncompressedBytes), 0, uncompressedBytes);
             }
 
             @Override
-            public void decompress(ByteBuffer packed, int packedBytes, ByteBuffer plain, int plainBytes)
+            public void decompress(ByteBuffer compressed, int compressedBytes, ByteBuffer plain, int uncompressedBytes)
                     throws IOException {
-                byte[] source = new byte[packedBytes];
-                packed.get(source);
+                byte[] source = new byte[compressedBytes];
+                compressed.get(source);
                 if (name == CompressionCodecName.UNCOMPRESSED) {
                     plain.put(source);
                 } else {
-                    plain.put(unpack(name, source, plainBytes), 0, plainBytes);
+                    plain.put(PageCodecs.decompress(name, source, uncompressedBytes), 0, uncompressedBytes);
                 }
             }
 
@@ -79,66 +80,82 @@ final class PageCodecs implements CompressionCodecFactory {
     }
 
     /** Returns the page, followed by padding. */
-    private static byte[] unpack(CompressionCodecName name, byte[] packed, int plainBytes) throws IOException {
-        byte[] plain = new byte[Math.addExact(plainBytes, Slices.SLACK)];
-        unpack(name, Arrays.copyOf(packed, packed.length + Slices.SLACK), 0, packed.length, plain, plainBytes);
+    private static byte[] decompress(CompressionCodecName name, byte[] compressed, int uncompressedBytes)
+            throws IOException {
+        byte[] plain = new byte[Math.addExact(uncompressedBytes, Slices.SLACK)];
+        decompress(
+                name,
+                Arrays.copyOf(compressed, compressed.length + Slices.SLACK),
+                0,
+                compressed.length,
+                plain,
+                uncompressedBytes);
         return plain;
     }
 
     /** Decompresses a page to the start of a buffer. Both need {@link Slices#SLACK} bytes of padding, which may be overwritten. */
-    static void unpack(
-            CompressionCodecName name, byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
+    static void decompress(
+            CompressionCodecName name,
+            byte[] compressed,
+            int start,
+            int compressedBytes,
+            byte[] plain,
+            int uncompressedBytes)
             throws IOException {
-        if (plainBytes == 0 && packedBytes == 0) {
+        if (uncompressedBytes == 0 && compressedBytes == 0) {
             return; // If all values are null, some writers emit no compressed data at all.
         }
         int length;
         try {
             length = switch (name) {
-                case SNAPPY -> unpackSnappy(packed, start, packedBytes, plain, plainBytes);
-                case ZSTD -> (int) Zstd.decompressByteArray(plain, 0, plainBytes, packed, start, packedBytes);
-                case LZ4_RAW -> Lz4.decompressor().decompress(packed, start, packedBytes, plain, 0, plainBytes);
-                case LZ4 -> unpackOldLz4(Arrays.copyOfRange(packed, start, start + packedBytes), plain, plainBytes);
+                case SNAPPY -> decompressSnappy(compressed, start, compressedBytes, plain, uncompressedBytes);
+                case ZSTD ->
+                    (int) Zstd.decompressByteArray(plain, 0, uncompressedBytes, compressed, start, compressedBytes);
+                case LZ4_RAW ->
+                    Lz4.decompressor().decompress(compressed, start, compressedBytes, plain, 0, uncompressedBytes);
+                case LZ4 ->
+                    decompressOldLz4(
+                            Arrays.copyOfRange(compressed, start, start + compressedBytes), plain, uncompressedBytes);
                 case GZIP ->
-                    unpackAll(
+                    decompressAll(
                             new GZIPInputStream(
-                                    new ByteArrayInputStream(packed, start, packedBytes), GZIP_BUFFER_BYTES),
+                                    new ByteArrayInputStream(compressed, start, compressedBytes), GZIP_BUFFER_BYTES),
                             plain,
-                            plainBytes);
+                            uncompressedBytes);
                 case BROTLI ->
-                    unpackAll(
-                            new BrotliInputStream(new ByteArrayInputStream(packed, start, packedBytes)),
+                    decompressAll(
+                            new BrotliInputStream(new ByteArrayInputStream(compressed, start, compressedBytes)),
                             plain,
-                            plainBytes);
+                            uncompressedBytes);
                 case UNCOMPRESSED, LZO -> throw unreadable(name);
             };
         } catch (ZstdException | LZ4Exception e) {
             throw new IOException("a page can't be decompressed: " + e.getMessage(), e);
         }
-        if (length != plainBytes) {
-            throw new IOException("a page has " + length + " bytes instead of " + plainBytes);
+        if (length != uncompressedBytes) {
+            throw new IOException("a page has " + length + " bytes instead of " + uncompressedBytes);
         }
     }
 
-    private static int unpackSnappy(byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
-            throws IOException {
-        int length = SnappyBlock.length(packed, start, packedBytes);
-        if (length == plainBytes) {
-            SnappyBlock.unpack(packed, start, packedBytes, plain);
+    private static int decompressSnappy(
+            byte[] compressed, int start, int compressedBytes, byte[] plain, int uncompressedBytes) throws IOException {
+        int length = SnappyBlock.length(compressed, start, compressedBytes);
+        if (length == uncompressedBytes) {
+            SnappyBlock.decompress(compressed, start, compressedBytes, plain);
         }
         return length;
     }
 
-    private static int unpackOldLz4(byte[] packed, byte[] plain, int plainBytes) throws IOException {
-        byte[] exact = new byte[plainBytes];
-        int length = Lz4Pages.unpack(packed, exact);
-        System.arraycopy(exact, 0, plain, 0, plainBytes);
+    private static int decompressOldLz4(byte[] compressed, byte[] plain, int uncompressedBytes) throws IOException {
+        byte[] exact = new byte[uncompressedBytes];
+        int length = Lz4Pages.decompress(compressed, exact);
+        System.arraycopy(exact, 0, plain, 0, uncompressedBytes);
         return length;
     }
 
-    private static int unpackAll(InputStream unpacked, byte[] plain, int plainBytes) throws IOException {
+    private static int decompressAll(InputStream unpacked, byte[] plain, int uncompressedBytes) throws IOException {
         try (unpacked) {
-            int length = unpacked.readNBytes(plain, 0, plainBytes);
+            int length = unpacked.readNBytes(plain, 0, uncompressedBytes);
             return unpacked.read() < 0 ? length : length + 1;
         }
     }

@@ -149,11 +149,11 @@ final class PageValues {
 
     private void open(ChunkPages.Page page) throws IOException {
         ThriftStruct header = page.header();
-        PageBytes packed = page.packed();
+        PageBytes compressed = page.compressed();
         if (page.kind() == ChunkPages.DICTIONARY) {
             int encoding = header.count(ENCODING);
             requireFor(encoding, encoding == PLAIN || encoding == PLAIN_DICTIONARY);
-            keepDictionary(pages.unpack(packed, page.plainBytes()), header.count(COUNT));
+            keepDictionary(pages.decompress(compressed, page.uncompressedBytes()), header.count(COUNT));
             return;
         }
         left = header.count(COUNT);
@@ -161,18 +161,19 @@ final class PageValues {
         if (leftInChunk < 0) {
             throw damaged("has more values than the footer says");
         } else if (left > 0 && page.kind() == ChunkPages.DATA) {
-            PageBytes in = pages.unpack(packed, page.plainBytes());
+            PageBytes in = pages.decompress(compressed, page.uncompressedBytes());
             repetitions = isRepeated ? openLevels(header.count(REPETITION_ENCODING), 1, in) : null;
             levels = maxLevel > 0 ? openLevels(header.count(LEVEL_ENCODING), levelBits(), in) : null;
             openValues(header.count(ENCODING), in);
         } else if (left > 0) {
-            int start = packed.position();
-            repetitions = new NumberRuns(packed.part(header.count(V2_REPETITION_BYTES)), 1);
-            PageBytes ofLevels = packed.part(header.count(V2_LEVEL_BYTES));
+            int start = compressed.position();
+            repetitions = new NumberRuns(compressed.part(header.count(V2_REPETITION_BYTES)), 1);
+            PageBytes ofLevels = compressed.part(header.count(V2_LEVEL_BYTES));
             levels = maxLevel > 0 ? new NumberRuns(ofLevels, levelBits()) : null;
             boolean isPacked = !header.has(V2_IS_PACKED) || header.isTrue(V2_IS_PACKED);
-            int plainBytes = page.plainBytes() - (packed.position() - start);
-            openValues(header.count(V2_ENCODING), isPacked ? pages.unpack(packed, plainBytes) : packed);
+            int uncompressedBytes = page.uncompressedBytes() - (compressed.position() - start);
+            openValues(
+                    header.count(V2_ENCODING), isPacked ? pages.decompress(compressed, uncompressedBytes) : compressed);
         }
     }
 
@@ -196,14 +197,14 @@ final class PageValues {
         }
         requireFor(encoding, encoding == BIT_PACKED);
         // This deprecated encoding fills values and bytes from their highest bit.
-        PageBytes packed = in.part(((long) left * bits + 7) / Byte.SIZE);
-        byte[] turned = new byte[packed.remaining() + bits + Slices.SLACK];
+        PageBytes compressed = in.part(((long) left * bits + 7) / Byte.SIZE);
+        byte[] turned = new byte[compressed.remaining() + bits + Slices.SLACK];
         for (long bit = 0; bit < (long) left * bits; bit++) {
             long target = bit - bit % bits + bits - 1 - bit % bits;
-            int value = packed.array()[packed.position() + (int) (bit >>> 3)] >>> (7 - (bit & 7)) & 1;
+            int value = compressed.array()[compressed.position() + (int) (bit >>> 3)] >>> (7 - (bit & 7)) & 1;
             turned[(int) (target >>> 3)] |= (byte) (value << (target & 7));
         }
-        return NumberRuns.packed(new PageBytes(turned, 0, packed.remaining()), bits);
+        return NumberRuns.bitPacked(new PageBytes(turned, 0, compressed.remaining()), bits);
     }
 
     private void openValues(int encoding, PageBytes in) {
@@ -215,7 +216,7 @@ final class PageValues {
         }
         boolean isTruth = physical == PrimitiveTypeName.BOOLEAN;
         switch (encoding) {
-            case PLAIN -> numbers = isTruth ? NumberRuns.packed(in, 1) : null;
+            case PLAIN -> numbers = isTruth ? NumberRuns.bitPacked(in, 1) : null;
             case PLAIN_DICTIONARY, RLE_DICTIONARY -> {
                 requireFor(encoding, !isTruth);
                 numbers = new NumberRuns(in, in.readByte());

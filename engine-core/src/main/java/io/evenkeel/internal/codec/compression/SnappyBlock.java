@@ -49,12 +49,12 @@ public final class SnappyBlock {
      *
      * @throws IOException if the block cannot be that long
      */
-    public static int length(byte[] packed, int start, int packedBytes) throws IOException {
+    public static int length(byte[] compressed, int start, int compressedBytes) throws IOException {
         long length = 0;
-        for (int i = 0; i < packedBytes && i < 5; i++) {
-            length |= (packed[start + i] & 0x7FL) << (7 * i);
-            if (packed[start + i] >= 0) {
-                if (length > Math.min(MOST_PER_BYTE * packedBytes, Integer.MAX_VALUE - 2 * PADDING)) {
+        for (int i = 0; i < compressedBytes && i < 5; i++) {
+            length |= (compressed[start + i] & 0x7FL) << (7 * i);
+            if (compressed[start + i] >= 0) {
+                if (length > Math.min(MOST_PER_BYTE * compressedBytes, Integer.MAX_VALUE - 2 * PADDING)) {
                     break;
                 }
                 return Math.toIntExact(length);
@@ -64,10 +64,10 @@ public final class SnappyBlock {
     }
 
     /** Decompresses a block. */
-    public static byte[] unpack(byte[] packed) throws IOException {
-        int length = length(packed, 0, packed.length);
+    public static byte[] decompress(byte[] compressed) throws IOException {
+        int length = length(compressed, 0, compressed.length);
         byte[] plain = new byte[length + PADDING];
-        unpack(Arrays.copyOf(packed, packed.length + PADDING), 0, packed.length, plain);
+        decompress(Arrays.copyOf(compressed, compressed.length + PADDING), 0, compressed.length, plain);
         return Arrays.copyOf(plain, length);
     }
 
@@ -75,14 +75,14 @@ public final class SnappyBlock {
      * Decompresses a range of an array to the start of another one. Both need {@value #PADDING} bytes after their content, and
      * those of the output may be overwritten.
      */
-    public static void unpack(byte[] packed, int start, int packedBytes, byte[] plain) throws IOException {
-        int length = length(packed, start, packedBytes);
+    public static void decompress(byte[] compressed, int start, int compressedBytes, byte[] plain) throws IOException {
+        int length = length(compressed, start, compressedBytes);
         int from = start;
-        while (packed[from] < 0) {
+        while (compressed[from] < 0) {
             from++;
         }
         try {
-            if (elements(packed, from + 1, start + packedBytes, plain) != length) {
+            if (elements(compressed, from + 1, start + compressedBytes, plain) != length) {
                 throw damaged();
             }
         } catch (IndexOutOfBoundsException e) {
@@ -91,11 +91,11 @@ public final class SnappyBlock {
     }
 
     /** Most elements are short: they are moved as whole words, and the next element overwrites the excess. */
-    private static int elements(byte[] packed, int start, int end, byte[] plain) throws IOException {
+    private static int elements(byte[] compressed, int start, int end, byte[] plain) throws IOException {
         int from = start;
         int to = 0;
         while (from < end) {
-            long head = (long) WORD.get(packed, from++);
+            long head = (long) WORD.get(compressed, from++);
             long rest = head >>> Byte.SIZE;
             int tag = (int) head & 0xFF;
             int kind = tag & 3;
@@ -112,7 +112,7 @@ public final class SnappyBlock {
                             return -1;
                         }
                     }
-                    move(packed, from, plain, to, length);
+                    move(compressed, from, plain, to, length);
                 }
                 from += length;
                 to += length;

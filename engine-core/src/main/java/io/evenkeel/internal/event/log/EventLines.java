@@ -20,7 +20,7 @@ final class EventLines {
     private final JsonFactory factory =
             JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
     private final ApplicationLines application;
-    private final OwnLines own;
+    private final ExtensionLines own;
     private final boolean tellsProgress;
     private final ByteArrayOutputStream out;
     private final KnownStages stages = new KnownStages();
@@ -34,7 +34,7 @@ final class EventLines {
      * @param tellsProgress whether to write task progress lines
      * @param out the buffer to which lines are appended
      */
-    EventLines(ApplicationLines application, OwnLines own, boolean tellsProgress, ByteArrayOutputStream out) {
+    EventLines(ApplicationLines application, ExtensionLines own, boolean tellsProgress, ByteArrayOutputStream out) {
         this.application = application;
         this.own = own;
         this.tellsProgress = tellsProgress;
@@ -44,7 +44,7 @@ final class EventLines {
     /** Writes the opening lines of a log. */
     void begin(String version) {
         line(ApplicationLines::logStart);
-        line(json -> OwnLines.logStart(json, version));
+        line(json -> ExtensionLines.logStart(json, version));
         line(application::applicationStart);
         line(application::environment);
     }
@@ -56,7 +56,7 @@ final class EventLines {
     /** Records the number of dropped events. */
     void missing(long millis, long events) {
         eventsMissing = true;
-        line(json -> OwnLines.missing(json, millis, events));
+        line(json -> ExtensionLines.missing(json, millis, events));
     }
 
     void event(long millis, EngineEvent event, @Nullable EventDetail detail) {
@@ -112,17 +112,17 @@ final class EventLines {
             stages.unpersisted(unpersisted);
             line(json -> StageLines.unpersisted(json, unpersisted));
         } else if (event instanceof EngineEvent.DatasetStored stored) {
-            line(json -> OwnLines.stored(json, millis, stored.dataset()));
+            line(json -> ExtensionLines.stored(json, millis, stored.dataset()));
         } else if (event instanceof EngineEvent.WriterChosen chosen) {
-            line(json -> OwnLines.writerChosen(json, millis, chosen));
+            line(json -> ExtensionLines.writerChosen(json, millis, chosen));
         } else if (event instanceof EngineEvent.HotKeysFound found) {
             line(json -> own.hotKeys(json, millis, found));
         } else if (event instanceof EngineEvent.PlanAdapted adapted) {
-            line(json -> OwnLines.adapted(json, millis, adapted));
+            line(json -> ExtensionLines.adapted(json, millis, adapted));
         } else if (event instanceof EngineEvent.SkewRemains remains) {
-            line(json -> OwnLines.skewRemains(json, millis, remains));
+            line(json -> ExtensionLines.skewRemains(json, millis, remains));
         } else if (event instanceof EngineEvent.MapOutputLost lost) {
-            line(json -> OwnLines.outputLost(json, millis, lost));
+            line(json -> ExtensionLines.outputLost(json, millis, lost));
         }
     }
 

@@ -87,7 +87,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
                         facts,
                         new Redaction(
                                 settings.redaction(), facts.settings().getOrDefault(LivePageSettings.TOKEN.key(), ""))),
-                new OwnLines(settings.redactKeys()),
+                new ExtensionLines(settings.redactKeys()),
                 tellsProgress,
                 batch);
         this.thread = new Thread(this::write, "evenkeel-event-log");

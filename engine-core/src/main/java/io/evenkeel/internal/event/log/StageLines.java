@@ -45,7 +45,7 @@ final class StageLines {
             long millis,
             EngineEvent.JobEnded job,
             EventDetail.@Nullable Failure failure,
-            OwnLines own) {
+            ExtensionLines own) {
         json.writeStringProperty("Event", "SparkListenerJobEnd");
         json.writeNumberProperty("Job ID", job.job().value());
         json.writeNumberProperty("Completion Time", millis);

@@ -45,7 +45,7 @@ final class TaskLines {
             @Nullable StageRun run,
             long millis,
             EndedTask end,
-            OwnLines own) {
+            ExtensionLines own) {
         EngineEvent.TaskEnded ended = end.event();
         TaskProblem problem = ended.problem().orElse(null);
         json.writeStringProperty("Event", "SparkListenerTaskEnd");

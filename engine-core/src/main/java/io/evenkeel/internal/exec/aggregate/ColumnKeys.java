@@ -76,7 +76,7 @@ final class ColumnKeys {
 
     private void plan(ColumnRows rows) {
         last = rows;
-        RowWork all = described.behind(rows.steps());
+        RowWork all = described.afterSteps(rows.steps());
         part = RowProjection.of(rows, described.key())
                 .or(() -> RowProjection.ofMappedKeys(rows, described.key()))
                 .orElse(null);

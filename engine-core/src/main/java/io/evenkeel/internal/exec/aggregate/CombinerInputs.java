@@ -8,8 +8,8 @@ import io.evenkeel.internal.codegen.RowWork.Input;
 import io.evenkeel.internal.codegen.RowWork.Kind;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.lambda.SomeParts;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class CombinerInputs {
         PartsRead read =
                 function == null && combiner instanceof ObjectCombiner<?, ?> own ? own.partsRead() : PartsRead.ALL;
         return Optional.of(new Input(
-                read.isAll() ? function : new SomeParts(read),
+                read.isAll() ? function : new PrunedParts(read),
                 CombiningLoops.takes(combiner) ? Kind.LATE : Kind.OBJECT));
     }
 

@@ -62,7 +62,7 @@ abstract class CombiningLoops {
     /** Computes the value of one row without a generated loop. */
     static Object value(LateValues late, RowValues rows, int row) throws Exception {
         rows.combining(row);
-        Object value = late.value().apply(late.maker().make(rows.columns(), rows.positions()[row]));
+        Object value = late.value().apply(late.assembler().make(rows.columns(), rows.positions()[row]));
         SerializableFunction<Object, Object> input = late.input();
         return input == null ? value : input.apply(value);
     }
@@ -81,7 +81,7 @@ abstract class CombiningLoops {
     @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants keep their types
     static final class Template extends CombiningLoops {
         private static final LateValues LATE = TemplateClass.constant(MethodHandles.lookup(), 0, LateValues.class);
-        private static final RowAssembler MAKE = LATE.maker();
+        private static final RowAssembler MAKE = LATE.assembler();
         private static final SerializableFunction<Object, Object> VALUE = LATE.value();
         private static final @Nullable SerializableFunction<Object, Object> INPUT = LATE.input();
         private static final Combiner<Object, Object> COMBINER =

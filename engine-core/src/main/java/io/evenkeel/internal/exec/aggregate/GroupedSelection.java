@@ -10,8 +10,8 @@ import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
@@ -71,7 +71,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     GroupedSelection(Selection selection, CodecRegistry codecs) {
         this.selection = selection;
         this.rank = selection.rank();
-        this.ranks = new ObjectSlots(rank instanceof SomeParts some ? some.read() : PartsRead.ALL);
+        this.ranks = new ObjectSlots(rank instanceof PrunedParts some ? some.read() : PartsRead.ALL);
         this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
         this.stored = new GroupRows(codecs);
         this.pending = BatchBuilder.ofValues(codecs);

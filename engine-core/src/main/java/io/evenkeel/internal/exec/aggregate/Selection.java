@@ -7,8 +7,8 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
                 return Optional.empty();
             }
             return Optional.of(new Proven(
-                    new SomeParts(analysis.consumed()), (SerializableBiFunction<Object, Object, Object>) function));
+                    new PrunedParts(analysis.consumed()), (SerializableBiFunction<Object, Object, Object>) function));
         }
 
         private static boolean isImmutableRecord(Class<?> record) {

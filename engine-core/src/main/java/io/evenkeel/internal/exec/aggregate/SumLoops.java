@@ -91,7 +91,7 @@ abstract class SumLoops {
             try {
                 for (int end = rows.size(); row < end; row++) {
                     Object value =
-                            SUM0.field().value().apply(SUM0.field().maker().make(columns, rows.positions[row]));
+                            SUM0.field().value().apply(SUM0.field().assembler().make(columns, rows.positions[row]));
                     int group = GroupedAccumulator.id(groups[row]);
                     add(SUM0, term(SUM0, value), doubles, states, 0, group);
                     add(SUM1, term(SUM1, value), doubles, states, 1, group);

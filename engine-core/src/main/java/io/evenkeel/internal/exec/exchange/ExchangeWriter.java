@@ -50,7 +50,7 @@ public final class ExchangeWriter implements Closeable {
     private final BatchHasher hasher = new BatchHasher();
 
     private boolean partitionsOnArrival;
-    private boolean wasRefused;
+    private boolean wasDenied;
     private @Nullable RecordLayout announced;
 
     // per row of the current batch
@@ -204,8 +204,8 @@ public final class ExchangeWriter implements Closeable {
         long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;
         if (needed > memory.bytes()) {
             // A request can make other consumers spill, so it is not repeated after a refusal.
-            wasRefused = wasRefused || !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes);
-            if (wasRefused) {
+            wasDenied = wasDenied || !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes);
+            if (wasDenied) {
                 target.flush();
             }
         }
@@ -252,7 +252,7 @@ public final class ExchangeWriter implements Closeable {
     public void close() {
         bufferedType = null;
         buffer = null;
-        wasRefused = false;
+        wasDenied = false;
         memory.close();
     }
 }

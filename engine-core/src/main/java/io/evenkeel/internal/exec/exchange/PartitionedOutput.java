@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.exchange;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.SomeComponents;
+import io.evenkeel.internal.codegen.PrunedComponents;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowFilter;
@@ -65,7 +65,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
     public boolean accept(Object row) throws Exception {
         Object key = DetachedRows.detach(keyFunction.apply(row));
         if (projection != null
-                && valueFunction instanceof SomeComponents some
+                && valueFunction instanceof PrunedComponents some
                 && ++rowsAfterColumns <= Batch.MAX_ROWS) {
             // One unpruned record would make the reducer store all columns for all rows.
             writer.write(key, some.emptied(row));

@@ -49,7 +49,7 @@ public final class BroadcastCollector implements ColumnSink {
     @Override
     public boolean accept(Object row) {
         Pair<?, ?> pair = (Pair<?, ?>) row;
-        return add(pair.key(), type.givesPairs() ? DetachedRows.detach(pair.value()) : null);
+        return add(pair.key(), type.emitsPairs() ? DetachedRows.detach(pair.value()) : null);
     }
 
     private boolean add(@Nullable Object key, @Nullable Object value) {
@@ -92,7 +92,7 @@ public final class BroadcastCollector implements ColumnSink {
         for (int i = 0; i < count; i += written < 0 ? 1 : SAMPLE_STEP) {
             try {
                 Object key = columns.key().make(pairs, positions[i]);
-                Object value = type.givesPairs() ? columns.value().make(pairs, positions[i]) : null;
+                Object value = type.emitsPairs() ? columns.value().make(pairs, positions[i]) : null;
                 if (written >= 0) {
                     sampledRows.add(key);
                     sampledRows.add(value);

@@ -50,7 +50,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         /** Copies a row, unless its key can match nothing. A semi or anti join ignores the value. */
         void add(@Nullable Object key, @Nullable Object value) {
             if (key != null || type.matchesNull()) {
-                builder.add(key, type.givesPairs() ? value : false);
+                builder.add(key, type.emitsPairs() ? value : false);
                 if (builder.isFull()) {
                     flush();
                 }
@@ -71,7 +71,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
             pairs.size(count);
             boolean fits = (type.matchesNull() || !pairs.keys().codec().accepts(null))
                     && columns.key().project(rows, positions, count, pairs.keys())
-                    && (!type.givesPairs() || columns.value().project(rows, positions, count, pairs.values()))
+                    && (!type.emitsPairs() || columns.value().project(rows, positions, count, pairs.values()))
                     && count <= pairs.rowsAtATime();
             if (!fits) {
                 return -1;
@@ -120,7 +120,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         RowType pairType = RowType.pair(
                 RowType.of(codecs.widened(covering(Block::keyCodec, codecs), null)),
                 RowType.of(covering(Block::valueCodec, codecs)));
-        JoinTable table = new JoinTable(pairType, !type.givesPairs(), false);
+        JoinTable table = new JoinTable(pairType, !type.emitsPairs(), false);
         try (BatchSource rows = new WidenedSource(read(codecs), pairType)) {
             for (Batch pairs = rows.next(); pairs != null; pairs = rows.next()) {
                 table.add(pairs);

@@ -73,7 +73,7 @@ final class ColumnProbe implements ColumnSink {
         this.next = next;
         this.surplus = surplus;
         this.matches = new Matches(lookup.rows().starts(), Batch.MAX_ROWS);
-        if (spec.type().givesPairs()) {
+        if (spec.type().emitsPairs()) {
             this.emit = spec.preservesProbe() ? Emit.PAIRS_OR_UNMATCHED : Emit.PAIRS;
         } else {
             this.emit = spec.preservesProbe() ? Emit.UNMATCHED : Emit.MATCHED;
@@ -93,7 +93,7 @@ final class ColumnProbe implements ColumnSink {
     @Override
     public PartsRead partsRead() {
         PartsRead value = next.partsRead().value();
-        if (spec.type().givesPairs()) {
+        if (spec.type().emitsPairs()) {
             value = spec.buildsLeft() ? value.value() : value.key();
         }
         return new PartsRead(false, Map.of(PartsRead.KEY, PartsRead.ALL, PartsRead.VALUE, value));

@@ -46,7 +46,7 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
         RecordLoops loops = RecordLoops.of(lookup.rows().form());
         Vector[] columns = lookup.rows().columns();
         IntFunction<@Nullable Object> rows = position -> loops.row(columns, position);
-        MatchIndex.Finder finder = table.index(match, rows).new Finder(rows, false, !type.givesPairs());
+        MatchIndex.Finder finder = table.index(match, rows).new Finder(rows, false, !type.emitsPairs());
         return MapMultiOperator.<Pair<Object, Object>, Object>opened(
                 input,
                 (Pair<Object, Object> row, Consumer<Object> output) -> {
@@ -64,7 +64,7 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
             MatchIndex.Finder finder,
             IntFunction<@Nullable Object> rows,
             Consumer<Object> output) {
-        if (!type.givesPairs()) {
+        if (!type.emitsPairs()) {
             if ((matches == 0) == type.keepsLeft()) {
                 output.accept(row);
             }
@@ -101,7 +101,7 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
         @Override
         public PartsRead partsRead() {
             PartsRead joined = next.partsRead().value();
-            PartsRead left = (type.givesPairs() ? joined.key() : joined).and(match.partsRead(true));
+            PartsRead left = (type.emitsPairs() ? joined.key() : joined).and(match.partsRead(true));
             return new PartsRead(false, Map.of(PartsRead.KEY, PartsRead.ALL, PartsRead.VALUE, left));
         }
     }

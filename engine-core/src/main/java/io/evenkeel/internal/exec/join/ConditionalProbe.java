@@ -135,7 +135,7 @@ final class ConditionalProbe implements BatchSource {
     }
 
     private void lookUp(int row) throws Exception {
-        boolean matchesOnce = !spec.type().givesPairs() || match.kind() == JoinMatch.Kind.AS_OF;
+        boolean matchesOnce = !spec.type().emitsPairs() || match.kind() == JoinMatch.Kind.AS_OF;
         if (groups[row] == GroupByHash.NONE || groups[row] == nullGroup || (matchesOnce && matchedProbe.get(row))) {
             return;
         }
@@ -146,7 +146,7 @@ final class ConditionalProbe implements BatchSource {
         }
         checkCancelled.run();
         found = finder.find(probeRows.apply(row), groups[row]);
-        emitted = spec.type().givesPairs() ? 0 : found;
+        emitted = spec.type().emitsPairs() ? 0 : found;
         if (found > 0) {
             matchedProbe.set(row);
         }

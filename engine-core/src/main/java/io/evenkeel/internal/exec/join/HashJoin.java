@@ -140,7 +140,7 @@ public final class HashJoin implements BatchSource {
                 build = new BuildSide(spec, buildInput.pairType(), sorted, memory, maxBytes);
                 build.loadBlock(true);
             }
-            probeBlock(new NestedLoop(spec, build, probeInput, new MatchHistory(!type.givesPairs())));
+            probeBlock(new NestedLoop(spec, build, probeInput, new MatchHistory(!type.emitsPairs())));
         }
     }
 
@@ -154,9 +154,9 @@ public final class HashJoin implements BatchSource {
     private boolean buildsLeft(Partition partition) {
         boolean isSmaller = partition.left().bytes() < partition.right().bytes();
         if (condition != null) {
-            return isSmaller && type.givesPairs() && condition.match().kind() == JoinMatch.Kind.PREDICATE;
+            return isSmaller && type.emitsPairs() && condition.match().kind() == JoinMatch.Kind.PREDICATE;
         }
-        return isSmaller && (type.givesPairs() || partition.canSplit());
+        return isSmaller && (type.emitsPairs() || partition.canSplit());
     }
 
     private BatchSource open(JoinInput input) {

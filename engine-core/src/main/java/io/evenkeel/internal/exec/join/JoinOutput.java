@@ -15,7 +15,7 @@ final class JoinOutput {
     private final int[] allPositions = new int[Batch.MAX_ROWS];
 
     JoinOutput(JoinType type, RowType left, RowType right) {
-        this.emitsPairs = type.givesPairs();
+        this.emitsPairs = type.emitsPairs();
         this.output = new Batch(
                 emitsPairs
                         ? RowType.pair(left.parts().get(0), RowType.pair(nullableValue(left), nullableValue(right)))

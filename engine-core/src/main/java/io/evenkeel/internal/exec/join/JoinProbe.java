@@ -51,7 +51,7 @@ final class JoinProbe implements BatchSource {
     }
 
     private static List<Emit> emits(JoinSpec spec) {
-        if (spec.type().givesPairs()) {
+        if (spec.type().emitsPairs()) {
             return spec.preservesProbe() ? List.of(Emit.PAIRS, Emit.UNMATCHED) : List.of(Emit.PAIRS);
         }
         return spec.buildsLeft() ? List.of() : List.of(spec.preservesProbe() ? Emit.UNMATCHED : Emit.MATCHED);

@@ -22,11 +22,11 @@ record JoinSpec(JoinType type, boolean buildsLeft, boolean hasCondition) {
 
     /** Returns whether build rows are emitted on their own after the probe, depending on whether they had a match. */
     boolean marksBuild() {
-        return type.givesPairs() ? preservesBuild() : buildsLeft;
+        return type.emitsPairs() ? preservesBuild() : buildsLeft;
     }
 
     JoinTable newTable(RowType pairType) {
         return new JoinTable(
-                pairType, !type.givesPairs() && !buildsLeft && !hasCondition, buildsLeft || preservesBuild());
+                pairType, !type.emitsPairs() && !buildsLeft && !hasCondition, buildsLeft || preservesBuild());
     }
 }

@@ -31,11 +31,11 @@ final class JoinedColumns {
     JoinedColumns(JoinSpec spec, ColumnRows probe, Struct pair, Lookup.Rows buildRows, ColumnSink next) {
         this.probeColumns = probe.columns().length;
         this.build = buildRows.columns();
-        this.isOuter = spec.type().givesPairs() && spec.preservesProbe();
+        this.isOuter = spec.type().emitsPairs() && spec.preservesProbe();
         this.gathered = new Vector[probeColumns + build.length + 1];
         Arrays.setAll(gathered, column -> new Vector());
         RowForm value = pair.parts().get(1);
-        if (spec.type().givesPairs()) {
+        if (spec.type().emitsPairs()) {
             RowForm match = buildRows.form().moved(probeColumns);
             match = isOuter ? new OrNull(gathered.length - 1, match) : match;
             value = spec.buildsLeft() ? Struct.pair(match, value) : Struct.pair(value, match);

@@ -37,7 +37,7 @@ final class StreamingProbe {
     private void join(Pair<?, ?> row, Consumer<?> consumer) {
         Consumer<Object> output = (Consumer<Object>) consumer;
         int group = lookup.find(row.key());
-        if (!spec.type().givesPairs()) {
+        if (!spec.type().emitsPairs()) {
             if ((group == NONE) == spec.preservesProbe()) {
                 output.accept(row);
             }

@@ -13,7 +13,7 @@ import java.io.IOException;
  *
  * @param partition the partition of the operator that uses the random numbers
  */
-public record OffsetOperator<T>(RowOffsets offsets, int partition, RowDraws draws) implements Operator<T, T> {
+public record OffsetOperator<T>(RowOffsets offsets, int partition, RowRandom draws) implements Operator<T, T> {
 
     @Override
     public String name() {
@@ -27,36 +27,36 @@ public record OffsetOperator<T>(RowOffsets offsets, int partition, RowDraws draw
 
     @Override
     public Records<T> open(Records<T> input, TaskContext context) {
-        return new Placed<>(input, offsets.of(partition), draws);
+        return new Positioned<>(input, offsets.of(partition), draws);
     }
 
-    private static final class Placed<T> implements Records<T> {
+    private static final class Positioned<T> implements Records<T> {
 
         private final Records<T> input;
         private final long before;
         private final Measure measure;
-        private final RowDraws draws;
+        private final RowRandom draws;
         private long rows;
 
-        Placed(Records<T> input, RowOffsets.Origin origin, RowDraws draws) {
+        Positioned(Records<T> input, RowOffsets.Origin origin, RowRandom draws) {
             this.input = input;
             this.before = origin.before();
             this.measure = origin.measure();
             this.draws = draws;
         }
 
-        private long placeOf(T row) {
+        private long positionOf(T row) {
             if (measure == Measure.KEY) {
                 return before + StructuralHash.hash(((Pair<?, ?>) row).key());
             }
-            long told = measure == Measure.PLACE ? input.place() : -1;
-            return before + (told >= 0 ? told : rows++);
+            long reported = measure == Measure.PLACE ? input.place() : -1;
+            return before + (reported >= 0 ? reported : rows++);
         }
 
         @Override
         public boolean tryAdvance(Sink<? super T> sink) throws Exception {
             return input.tryAdvance(row -> {
-                draws.at(placeOf(row));
+                draws.at(positionOf(row));
                 return sink.accept(row);
             });
         }
@@ -64,7 +64,7 @@ public record OffsetOperator<T>(RowOffsets offsets, int partition, RowDraws draw
         @Override
         public boolean forEachRemaining(Sink<? super T> sink) throws Exception {
             return input.forEachRemaining(row -> {
-                draws.at(placeOf(row));
+                draws.at(positionOf(row));
                 return sink.accept(row);
             });
         }

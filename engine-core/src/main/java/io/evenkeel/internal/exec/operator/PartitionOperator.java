@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.Records;
@@ -22,7 +22,7 @@ public record PartitionOperator<I, O>(
 
     @Override
     public Optional<Object> rowFunction() {
-        return Optional.of(new SomeParts(FunctionReads.ofPartition(function)));
+        return Optional.of(new PrunedParts(FunctionReads.ofPartition(function)));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Samples with replacement: the count of each row is Poisson-distributed with mean {@code fraction}. */
-public record ResampleOperator<T>(double fraction, long seed, RowOffsets offsets) implements DrawingOperator<T, T> {
+public record ResampleOperator<T>(double fraction, long seed, RowOffsets offsets) implements RandomOperator<T, T> {
 
     @Override
     public boolean selectsRows() {
@@ -30,25 +30,25 @@ public record ResampleOperator<T>(double fraction, long seed, RowOffsets offsets
     }
 
     @Override
-    public DrawingOperator<T, T> withUnassignedOffsets() {
+    public RandomOperator<T, T> withUnassignedOffsets() {
         return new ResampleOperator<>(fraction, seed, new RowOffsets());
     }
 
     @Override
-    public Records<T> open(Records<T> input, RowDraws draws) {
+    public Records<T> open(Records<T> input, RowRandom draws) {
         return new Resampled<>(input, draws, fraction, seed);
     }
 
     private static final class Resampled<T> implements Records<T> {
 
         private final Records<T> input;
-        private final RowDraws draws;
+        private final RowRandom draws;
         private final double fraction;
         private final long seed;
         private @Nullable T row;
         private int left;
 
-        Resampled(Records<T> input, RowDraws draws, double fraction, long seed) {
+        Resampled(Records<T> input, RowRandom draws, double fraction, long seed) {
             this.input = input;
             this.draws = draws;
             this.fraction = fraction;

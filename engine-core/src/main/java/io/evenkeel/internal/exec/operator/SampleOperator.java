@@ -11,7 +11,7 @@ import io.evenkeel.internal.record.Records;
  * @param to the exclusive upper bound, 1 or less
  */
 public record SampleOperator<T>(String name, double from, double to, long seed, RowOffsets offsets)
-        implements DrawingOperator<T, T> {
+        implements RandomOperator<T, T> {
 
     @Override
     public boolean selectsRows() {
@@ -29,12 +29,12 @@ public record SampleOperator<T>(String name, double from, double to, long seed, 
     }
 
     @Override
-    public DrawingOperator<T, T> withUnassignedOffsets() {
+    public RandomOperator<T, T> withUnassignedOffsets() {
         return new SampleOperator<>(name, from, to, seed, new RowOffsets());
     }
 
     @Override
-    public Records<T> open(Records<T> input, RowDraws draws) {
+    public Records<T> open(Records<T> input, RowRandom draws) {
         SerializablePredicate<T> isDrawn = row -> {
             double number = draws.next(seed);
             return number >= from && number < to;

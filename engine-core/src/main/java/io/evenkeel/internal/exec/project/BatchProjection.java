@@ -163,12 +163,12 @@ final class BatchProjection {
     }
 
     private boolean encode(Vector[] columns, int[] positions, int count) {
-        RowAssembler maker = records.on(form).maker();
-        maker.preload(columns);
+        RowAssembler assembler = records.on(form).assembler();
+        assembler.preload(columns);
         long bytes = 0;
         into.size(0);
         for (int row = 0; row < count; row++) {
-            Object value = maker.make(columns, positions[row]);
+            Object value = assembler.make(columns, positions[row]);
             if (bytes > Batch.MAX_BYTES || !into.codec().accepts(value)) {
                 return false;
             }

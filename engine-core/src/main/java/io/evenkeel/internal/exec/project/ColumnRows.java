@@ -49,7 +49,7 @@ public final class ColumnRows {
     private final @Nullable RecordLoops rows;
 
     /** Creates the rows after the steps with the components that the sink reads; null if they are mapped. */
-    private final @Nullable RowAssembler maker;
+    private final @Nullable RowAssembler assembler;
 
     /** Receives the number of rows that {@link #push} passed on one at a time. */
     private final IntConsumer pushed;
@@ -60,7 +60,7 @@ public final class ColumnRows {
      * @param known the columns that were read, or null for all
      */
     public ColumnRows(RecordLoops source, Vector[] columns, int size, @Nullable BitSet known) {
-        this(source, known, columns, 0, size, List.of(), source, source.maker(), count -> {});
+        this(source, known, columns, 0, size, List.of(), source, source.assembler(), count -> {});
     }
 
     private ColumnRows(
@@ -71,9 +71,9 @@ public final class ColumnRows {
             int end,
             List<RowWork.Step> steps,
             @Nullable RecordLoops rows,
-            @Nullable RowAssembler maker,
+            @Nullable RowAssembler assembler,
             IntConsumer pushed) {
-        this.maker = maker;
+        this.assembler = assembler;
         this.source = source;
         this.known = known;
         this.columns = columns;
@@ -108,7 +108,7 @@ public final class ColumnRows {
     /** Returns the same positions with other steps and another form. The columns begin with the present ones. */
     ColumnRows with(Vector[] extended, List<RowWork.Step> others, @Nullable RecordLoops given) {
         return new ColumnRows(
-                source, known, extended, from, end, others, given, given == null ? null : given.maker(), pushed);
+                source, known, extended, from, end, others, given, given == null ? null : given.assembler(), pushed);
     }
 
     /** Returns these rows, which come straight from a scan, cache or shuffle, as a sink gets them under other rules. */
@@ -123,7 +123,7 @@ public final class ColumnRows {
         if (read != null) {
             ColumnRules.poison(loops.form(), read, ruled);
         }
-        return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.maker(), pushed);
+        return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.assembler(), pushed);
     }
 
     /** Returns a copy of the rows of a source at some positions. The dictionaries are shared. */
@@ -147,7 +147,7 @@ public final class ColumnRows {
 
     /** Returns the same rows, with a listener for how many of them fall back to being passed on one at a time. */
     public ColumnRows onPush(IntConsumer listener) {
-        return new ColumnRows(source, known, columns, from, end, steps, rows, maker, listener);
+        return new ColumnRows(source, known, columns, from, end, steps, rows, assembler, listener);
     }
 
     /** Returns the number of rows before the steps are applied. */
@@ -161,7 +161,8 @@ public final class ColumnRows {
      * @return the position after the rows that it took, or its complement if it wants no more
      */
     public int offer(int position, ColumnSink sink) throws Exception {
-        int taken = sink.acceptAll(new ColumnRows(source, known, columns, position, end, steps, rows, maker, pushed));
+        int taken =
+                sink.acceptAll(new ColumnRows(source, known, columns, position, end, steps, rows, assembler, pushed));
         return taken < 0 ? ~(position + ~taken) : position + taken;
     }
 
@@ -177,8 +178,8 @@ public final class ColumnRows {
      */
     public int push(Sink<Object> sink) throws FailedRowException {
         Optional<WorkLoops> loops = steps instanceof PendingSteps pending
-                ? pending.loops(source, maker)
-                : steps.isEmpty() ? Optional.empty() : source.steps(steps, maker);
+                ? pending.loops(source, assembler)
+                : steps.isEmpty() ? Optional.empty() : source.steps(steps, assembler);
         if (loops.isEmpty()) {
             return 0;
         }
@@ -191,7 +192,7 @@ public final class ColumnRows {
     public ColumnRows of(@Nullable BitSet read) {
         return read == null || rows == null
                 ? this
-                : new ColumnRows(source, known, columns, from, end, steps, rows, rows.maker(read), pushed);
+                : new ColumnRows(source, known, columns, from, end, steps, rows, rows.assembler(read), pushed);
     }
 
     /** Returns the analysis of functions on these rows. */
@@ -201,18 +202,18 @@ public final class ColumnRows {
 
     /** Creates the row at an index. The rows must not be mapped. */
     public Object row(int index) {
-        if (maker == null) {
+        if (assembler == null) {
             throw new IllegalStateException("the steps have to be applied to the rows first");
         }
-        maker.preload(columns);
-        return maker.make(columns, from + index);
+        assembler.preload(columns);
+        return assembler.make(columns, from + index);
     }
 
     /** Returns a function that creates the row at a position. The rows must not be mapped. */
     public IntFunction<@Nullable Object> byPosition() {
-        RowAssembler assembler = Objects.requireNonNull(maker);
-        assembler.preload(columns);
-        return position -> assembler.make(columns, position);
+        RowAssembler rowAssembler = Objects.requireNonNull(assembler);
+        rowAssembler.preload(columns);
+        return position -> rowAssembler.make(columns, position);
     }
 
     /** Creates the row at an index and applies the steps, none of which may be a filter. */
@@ -222,7 +223,7 @@ public final class ColumnRows {
             return row(index);
         }
         RecordLoops first = steps.get(0).of();
-        first.maker().preload(columns);
+        first.assembler().preload(columns);
         Object row = first.row(columns, from + index);
         for (RowWork.Step step : steps) {
             row = step.apply(row);

@@ -104,11 +104,11 @@ public final class ColumnWork {
         KeyNumbers present = numbers;
         if (present != null) {
             present.number(columns, into.positions, into.size, into.keyNumbers);
-            RowAssembler maker = keyInput != null
+            RowAssembler assembler = keyInput != null
                     ? keyInput
-                    : records.maker(Objects.requireNonNull(records.reads().components(work.key())));
-            keyInput = maker;
-            into.numberKeys(present, place -> work.key().apply(maker.make(columns, place)));
+                    : records.assembler(Objects.requireNonNull(records.reads().components(work.key())));
+            keyInput = assembler;
+            into.numberKeys(present, place -> work.key().apply(assembler.make(columns, place)));
         }
     }
 }

@@ -31,7 +31,7 @@ final class MemoizedFilter implements Prefilter.Marker {
     private final SerializablePredicate<Object> filter;
     private final RecordLoops records;
     private final BitSet read;
-    private final RowAssembler maker;
+    private final RowAssembler assembler;
     private KeyNumbers numbers;
     private byte[] table = {};
     private long rows;
@@ -42,7 +42,7 @@ final class MemoizedFilter implements Prefilter.Marker {
         this.filter = filter;
         this.records = records;
         this.read = read;
-        this.maker = records.maker(read);
+        this.assembler = records.assembler(read);
         this.numbers = numbers;
     }
 
@@ -81,12 +81,12 @@ final class MemoizedFilter implements Prefilter.Marker {
         }
         rows += count;
         numbers.number(columns, count, into);
-        maker.preload(columns);
+        assembler.preload(columns);
         for (int row = lookUp(table, into, 0, count); row < count; row = lookUp(table, into, row, count)) {
             int number = (int) into[row];
             calls++;
             try {
-                table[number] = (byte) (KNOWN | (filter.test(maker.make(columns, row)) ? PASSES : 0));
+                table[number] = (byte) (KNOWN | (filter.test(assembler.make(columns, row)) ? PASSES : 0));
             } catch (Throwable e) {
                 hasFailed = true; // it fails again in the pipeline, which reports the row
                 return false;

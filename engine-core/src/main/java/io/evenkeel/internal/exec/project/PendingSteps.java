@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingSteps extends AbstractList<RowWork.Step> {
     private final List<RowWork.Step> steps;
     private @Nullable RecordLoops lastSource;
-    private @Nullable RowAssembler lastMaker;
+    private @Nullable RowAssembler lastAssembler;
     private Optional<WorkLoops> lastLoops = Optional.empty();
 
     /** @param steps at least one */
@@ -22,11 +22,11 @@ final class PendingSteps extends AbstractList<RowWork.Step> {
     }
 
     /** Returns what {@link RecordLoops#steps} does. */
-    Optional<WorkLoops> loops(RecordLoops source, @Nullable RowAssembler maker) {
-        if (source != lastSource || maker != lastMaker) {
-            lastLoops = source.steps(steps, maker);
+    Optional<WorkLoops> loops(RecordLoops source, @Nullable RowAssembler assembler) {
+        if (source != lastSource || assembler != lastAssembler) {
+            lastLoops = source.steps(steps, assembler);
             lastSource = source;
-            lastMaker = maker;
+            lastAssembler = assembler;
         }
         return lastLoops;
     }

@@ -24,7 +24,7 @@ public final class RowProjection {
     private VectorWriter @Nullable [] writers;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
-    private @Nullable RowAssembler maker;
+    private @Nullable RowAssembler assembler;
 
     private RowProjection(
             RecordLoops records,
@@ -74,9 +74,9 @@ public final class RowProjection {
 
     /** Returns the function's result for the row at a position. */
     public Object make(ColumnRows rows, int place) throws Exception {
-        maker = maker == null ? (computed == null ? records.on(form) : records).maker() : maker;
-        maker.preload(rows.columns());
-        Object made = maker.make(rows.columns(), place);
+        assembler = assembler == null ? (computed == null ? records.on(form) : records).assembler() : assembler;
+        assembler.preload(rows.columns());
+        Object made = assembler.make(rows.columns(), place);
         return computed == null ? made : function.apply(made);
     }
 

@@ -19,7 +19,7 @@ final class HadoopBlocks extends InputStream {
     /** No codec writes longer blocks: they would have to fit into its buffer. */
     private static final int MAX_BLOCK_BYTES = 1 << 28;
 
-    private final InputStream packed;
+    private final InputStream compressed;
     private final Chunk format;
     private int leftOfBlock;
     private byte[] unpacked = new byte[0];
@@ -29,11 +29,11 @@ final class HadoopBlocks extends InputStream {
     interface Chunk {
 
         /** Returns the decompressed bytes, at most {@code most}. */
-        byte[] unpack(byte[] chunk, int most) throws IOException;
+        byte[] decompress(byte[] chunk, int most) throws IOException;
     }
 
-    HadoopBlocks(InputStream packed, Chunk format) {
-        this.packed = packed;
+    HadoopBlocks(InputStream compressed, Chunk format) {
+        this.compressed = compressed;
         this.format = format;
     }
 
@@ -73,17 +73,17 @@ final class HadoopBlocks extends InputStream {
     private boolean advance() throws IOException {
         while (next == unpacked.length) {
             while (leftOfBlock == 0) {
-                byte[] header = packed.readNBytes(Integer.BYTES);
+                byte[] header = compressed.readNBytes(Integer.BYTES);
                 if (header.length == 0) {
                     return false;
                 }
                 leftOfBlock = length(header);
             }
-            byte[] chunk = new byte[length(packed.readNBytes(Integer.BYTES))];
-            if (packed.readNBytes(chunk, 0, chunk.length) < chunk.length) {
+            byte[] chunk = new byte[length(compressed.readNBytes(Integer.BYTES))];
+            if (compressed.readNBytes(chunk, 0, chunk.length) < chunk.length) {
                 throw new EOFException("ends inside a block");
             }
-            unpacked = format.unpack(chunk, leftOfBlock);
+            unpacked = format.decompress(chunk, leftOfBlock);
             next = 0;
             leftOfBlock -= unpacked.length;
             if (leftOfBlock < 0) {
@@ -106,6 +106,6 @@ final class HadoopBlocks extends InputStream {
 
     @Override
     public void close() throws IOException {
-        packed.close();
+        compressed.close();
     }
 }

@@ -29,32 +29,32 @@ final class Lz4Stream extends BulkInputStream {
 
     private static final int HEAD_BYTES = 8;
 
-    private final InputStream packed;
+    private final InputStream compressed;
     private @Nullable InputStream frame;
 
-    private Lz4Stream(InputStream packed) {
-        this.packed = packed;
+    private Lz4Stream(InputStream compressed) {
+        this.compressed = compressed;
     }
 
     /** Returns the decompressed bytes of a stream that supports mark; its first bytes determine the framing. */
-    static InputStream open(InputStream packed) throws IOException {
-        byte[] head = look(packed);
+    static InputStream open(InputStream compressed) throws IOException {
+        byte[] head = look(compressed);
         if (head.length > 0 && head[0] == 'L') {
             return LZ4BlockInputStream.newBuilder()
                     .withDecompressor(Lz4.decompressor())
                     .withStopOnEmptyBlock(false)
-                    .build(packed);
+                    .build(compressed);
         }
         if (HadoopBlocks.mayBegin(head)) {
-            return new HadoopBlocks(packed, Lz4.decompressor()::decompress);
+            return new HadoopBlocks(compressed, Lz4.decompressor()::decompress);
         }
-        return new Lz4Stream(packed);
+        return new Lz4Stream(compressed);
     }
 
-    private static byte[] look(InputStream packed) throws IOException {
-        packed.mark(HEAD_BYTES);
-        byte[] head = packed.readNBytes(HEAD_BYTES);
-        packed.reset();
+    private static byte[] look(InputStream compressed) throws IOException {
+        compressed.mark(HEAD_BYTES);
+        byte[] head = compressed.readNBytes(HEAD_BYTES);
+        compressed.reset();
         return head;
     }
 
@@ -84,7 +84,7 @@ final class Lz4Stream extends BulkInputStream {
 
     private @Nullable InputStream nextFrame() throws IOException {
         while (true) {
-            byte[] head = look(packed);
+            byte[] head = look(compressed);
             if (head.length == 0) {
                 return null;
             }
@@ -93,13 +93,13 @@ final class Lz4Stream extends BulkInputStream {
             }
             int magic = number(head, 0);
             if ((magic & SKIPPED_MASK) == SKIPPED && head.length == HEAD_BYTES) {
-                packed.skipNBytes(HEAD_BYTES + (number(head, Integer.BYTES) & 0xFFFFFFFFL));
+                compressed.skipNBytes(HEAD_BYTES + (number(head, Integer.BYTES) & 0xFFFFFFFFL));
             } else if (magic == LEGACY) {
-                packed.skipNBytes(Integer.BYTES);
-                return new LegacyFrame(packed);
+                compressed.skipNBytes(Integer.BYTES);
+                return new LegacyFrame(compressed);
             } else if (magic == MAGIC) {
                 boolean isIndependent = (head[Integer.BYTES] & INDEPENDENT) != 0;
-                InputStream kept = new Kept(packed);
+                InputStream kept = new Kept(compressed);
                 return isIndependent
                         ? new LZ4FrameInputStream(kept, true)
                         : new FramedLZ4CompressorInputStream(kept, false);
@@ -111,14 +111,14 @@ final class Lz4Stream extends BulkInputStream {
 
     @Override
     public void close() throws IOException {
-        packed.close();
+        compressed.close();
     }
 
     /** A frame's view of the compressed input, which it does not close. */
     private static final class Kept extends FilterInputStream {
 
-        Kept(InputStream packed) {
-            super(packed);
+        Kept(InputStream compressed) {
+            super(compressed);
         }
 
         @Override
@@ -130,11 +130,11 @@ final class Lz4Stream extends BulkInputStream {
     /** Blocks prefixed with their compressed lengths, up to the end of the file or another frame. */
     private static final class LegacyFrame extends BulkInputStream {
 
-        private final InputStream packed;
+        private final InputStream compressed;
         private InputStream block = new ByteArrayInputStream(new byte[0]);
 
-        LegacyFrame(InputStream packed) {
-            this.packed = packed;
+        LegacyFrame(InputStream compressed) {
+            this.compressed = compressed;
         }
 
         @Override
@@ -147,7 +147,7 @@ final class Lz4Stream extends BulkInputStream {
         }
 
         private boolean advance() throws IOException {
-            byte[] head = look(packed);
+            byte[] head = look(compressed);
             if (head.length == 0) {
                 return false;
             }
@@ -161,8 +161,8 @@ final class Lz4Stream extends BulkInputStream {
             if (length < 0 || length > 2 * LEGACY_BLOCK_BYTES) {
                 throw new DamagedFileException("a block can't have " + length + " bytes");
             }
-            packed.skipNBytes(Integer.BYTES);
-            byte[] bytes = packed.readNBytes(length);
+            compressed.skipNBytes(Integer.BYTES);
+            byte[] bytes = compressed.readNBytes(length);
             if (bytes.length < length) {
                 throw new DamagedFileException("ends inside a block");
             }

@@ -13,16 +13,16 @@ final class SnappyStream {
     private SnappyStream() {}
 
     /** Returns the decompressed bytes of a stream that supports mark. */
-    static InputStream open(InputStream packed) throws IOException {
-        packed.mark(HEAD_BYTES);
-        byte[] head = packed.readNBytes(HEAD_BYTES);
-        packed.reset();
+    static InputStream open(InputStream compressed) throws IOException {
+        compressed.mark(HEAD_BYTES);
+        byte[] head = compressed.readNBytes(HEAD_BYTES);
+        compressed.reset();
         if (head[0] == (byte) 0xFF) {
-            return new FramedSnappyCompressorInputStream(packed);
+            return new FramedSnappyCompressorInputStream(compressed);
         }
         if (!HadoopBlocks.mayBegin(head)) {
             throw new DamagedFileException("has no Snappy frame or block header");
         }
-        return new HadoopBlocks(packed, (chunk, most) -> SnappyBlock.unpack(chunk));
+        return new HadoopBlocks(compressed, (chunk, most) -> SnappyBlock.decompress(chunk));
     }
 }

@@ -68,7 +68,7 @@ final class BoundColumns {
         return new TextColumnParser(
                 slices,
                 this::unquote,
-                row -> closer(component, row),
+                row -> parseSlowly(component, row),
                 fields.type(component),
                 fields.components(),
                 notation);
@@ -108,7 +108,7 @@ final class BoundColumns {
     private int checkTexts(int component, int place, int count) {
         for (int row = 0; row < count; row++) {
             if (!Utf8Strings.isAscii(rows.bytes(), rows.start(place, row), rows.end(place, row))
-                    && closer(component, row) == ValueParser.REFUSED) {
+                    && parseSlowly(component, row) == ValueParser.REJECTED) {
                 return row;
             }
         }
@@ -137,8 +137,8 @@ final class BoundColumns {
 
     /** Fills a column with a constant: a partition value from the file's path, or null. */
     private int fill(int component, ScanBatch into, int count) {
-        Object value = closer(component, 0);
-        if (value == ValueParser.REFUSED) {
+        Object value = parseSlowly(component, 0);
+        if (value == ValueParser.REJECTED) {
             return 0;
         } else if (into.isWanted(component)) {
             into.column(component).repeat(value, into.size(), count);
@@ -147,16 +147,16 @@ final class BoundColumns {
     }
 
     /**
-     * Returns the value that {@link BoundRecord} reads; {@link ValueParser#REFUSED} if it rejects or repairs the field.
+     * Returns the value that {@link BoundRecord} reads; {@link ValueParser#REJECTED} if it rejects or repairs the field.
      */
-    private @Nullable Object closer(int component, int row) {
+    private @Nullable Object parseSlowly(int component, int row) {
         parser.standAt(rows, row, fields.place(component));
         long repaired = parser.repaired();
         try {
             Object value = fields.value(component, parser);
-            return parser.repaired() == repaired ? value : ValueParser.REFUSED;
+            return parser.repaired() == repaired ? value : ValueParser.REJECTED;
         } catch (BadFieldException | EngineException e) {
-            return ValueParser.REFUSED; // the row is read again, which reports the reason
+            return ValueParser.REJECTED; // the row is read again, which reports the reason
         }
     }
 }

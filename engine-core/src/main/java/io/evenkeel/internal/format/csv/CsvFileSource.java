@@ -28,7 +28,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     private final String input;
     private final CsvOptions options;
-    private final CsvRowMapper<R> maker;
+    private final CsvRowMapper<R> mapper;
     private final BadRows badRows;
     private final int partitions;
     private final long inputBytes;
@@ -38,10 +38,10 @@ public final class CsvFileSource<R> implements FileSource<R> {
     /** Set once, to an immutable list: the first result wins. */
     private final transient AtomicReference<List<CsvSplit>> settled = new AtomicReference<>();
 
-    private CsvFileSource(CsvInput files, CsvRowMapper<R> maker, BadRows badRows, int bufferBytes) {
+    private CsvFileSource(CsvInput files, CsvRowMapper<R> mapper, BadRows badRows, int bufferBytes) {
         this.input = files.input();
         this.options = files.options();
-        this.maker = maker;
+        this.mapper = mapper;
         this.badRows = badRows;
         this.bufferBytes = bufferBytes;
         this.files = files;
@@ -58,13 +58,13 @@ public final class CsvFileSource<R> implements FileSource<R> {
      *
      * @throws io.evenkeel.error.EngineException if a file lacks a column
      */
-    public static <R> CsvFileSource<R> of(CsvInput files, CsvRowMapper<R> maker, BadRows badRows) {
-        return of(files, maker, badRows, 1 << 17);
+    public static <R> CsvFileSource<R> of(CsvInput files, CsvRowMapper<R> mapper, BadRows badRows) {
+        return of(files, mapper, badRows, 1 << 17);
     }
 
     /** Returns the source with the given read buffer size. */
-    static <R> CsvFileSource<R> of(CsvInput files, CsvRowMapper<R> maker, BadRows badRows, int bufferBytes) {
-        return new CsvFileSource<>(files.completedFor(maker), maker, badRows, bufferBytes);
+    static <R> CsvFileSource<R> of(CsvInput files, CsvRowMapper<R> mapper, BadRows badRows, int bufferBytes) {
+        return new CsvFileSource<>(files.completedFor(mapper), mapper, badRows, bufferBytes);
     }
 
     @Override
@@ -79,12 +79,12 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return maker.rowClass().filter(rows -> !rows.checksDecimals()).map(RowClass::type);
+        return mapper.rowClass().filter(rows -> !rows.checksDecimals()).map(RowClass::type);
     }
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return maker.rowClass().filter(RowClass::isPlainRecord).map(RowClass::type);
+        return mapper.rowClass().filter(RowClass::isPlainRecord).map(RowClass::type);
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<RowClass> rowClass() {
-        return maker.rowClass();
+        return mapper.rowClass();
     }
 
     @Override
@@ -199,10 +199,10 @@ public final class CsvFileSource<R> implements FileSource<R> {
     @Override
     public Records<R> open(Serializable split, TaskContext context) {
         Optional<ConditionNode> where =
-                maker instanceof FilteredRowMapper<R> filtered ? Optional.of(filtered.where()) : Optional.empty();
+                mapper instanceof FilteredRowMapper<R> filtered ? Optional.of(filtered.where()) : Optional.empty();
         LateDecimalCommas commas = new LateDecimalCommas(
                 options,
                 () -> PrunedFiles.of(input, where, options.pathSpelling()).read());
-        return new CsvRecords<>((CsvSplit) split, options, maker, badRows, commas, bufferBytes, context);
+        return new CsvRecords<>((CsvSplit) split, options, mapper, badRows, commas, bufferBytes, context);
     }
 }

@@ -129,16 +129,16 @@ public final class CsvInput {
     }
 
     /** Returns the input with the columns that a mapper needs, which may exist only in pruned files. */
-    CsvInput completedFor(CsvRowMapper<?> maker) {
+    CsvInput completedFor(CsvRowMapper<?> mapper) {
         try {
-            check(maker);
+            check(mapper);
             return this;
         } catch (EngineException e) {
             if (wanted.skipped().isEmpty()) {
                 throw e;
             }
             CsvInput completed = withAllColumns();
-            completed.check(maker);
+            completed.check(mapper);
             return completed;
         }
     }
@@ -201,10 +201,10 @@ public final class CsvInput {
     }
 
     /** Checks that a mapper finds its columns in each file that has any. */
-    void check(CsvRowMapper<?> maker) {
+    void check(CsvRowMapper<?> mapper) {
         files.forEach((file, csv) -> {
             if (!csv.header().names().isEmpty()) {
-                maker.bind(csv, file.name());
+                mapper.bind(csv, file.name());
             }
         });
     }

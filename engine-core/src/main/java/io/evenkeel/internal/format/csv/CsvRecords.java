@@ -33,7 +33,7 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
                     + " skipLastLines(…) with their number, or on the command line --skip-last";
 
     private final CsvOptions options;
-    private final CsvRowMapper<R> maker;
+    private final CsvRowMapper<R> mapper;
     private final BadRows badRows;
     private final LateDecimalCommas decimalCommas;
     private final int bufferBytes;
@@ -59,20 +59,20 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
     CsvRecords(
             CsvSplit split,
             CsvOptions options,
-            CsvRowMapper<R> maker,
+            CsvRowMapper<R> mapper,
             BadRows badRows,
             LateDecimalCommas decimalCommas,
             int bufferBytes,
             TaskContext context) {
         this.options = options;
-        this.maker = maker;
+        this.mapper = mapper;
         this.badRows = badRows;
         this.decimalCommas = decimalCommas;
         this.bufferBytes = bufferBytes;
         this.context = context;
         this.pieces = split.pieces().iterator();
         this.batches =
-                maker.newBatch().map(batch -> new BatchedRows(batch, context)).orElse(null);
+                mapper.newBatch().map(batch -> new BatchedRows(batch, context)).orElse(null);
     }
 
     /** A piece that is being read. */
@@ -80,11 +80,11 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
             TextPiece text,
             CsvHeader header,
             CsvParser parser,
-            CsvRowMapper.Bound<R> maker,
+            CsvRowMapper.Bound<R> mapper,
             Optional<BoundColumns> columns) {
 
-        OpenPiece(TextPiece text, CsvHeader header, CsvParser parser, CsvRowMapper.Bound<R> maker) {
-            this(text, header, parser, maker, maker.columns(parser, header));
+        OpenPiece(TextPiece text, CsvHeader header, CsvParser parser, CsvRowMapper.Bound<R> mapper) {
+            this(text, header, parser, mapper, mapper.columns(parser, header));
         }
 
         int fields() {
@@ -154,9 +154,9 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
         block.fix(file.fixed());
         block.checkDecimalMarksWith(decimalCommas);
         CsvRecords<R> slice =
-                new CsvRecords<>(new CsvSplit(List.of()), options, maker, badRows, decimalCommas, bufferBytes, other);
+                new CsvRecords<>(new CsvSplit(List.of()), options, mapper, badRows, decimalCommas, bufferBytes, other);
         slice.current = new OpenPiece<>(
-                text, file.header(), block, maker.bind(file, text.piece().name()));
+                text, file.header(), block, mapper.bind(file, text.piece().name()));
         slice.reportedPosition = block.position();
         return slice;
     }
@@ -221,7 +221,7 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
         }
         long repaired = parser.repaired();
         try {
-            R row = open.maker().make(parser);
+            R row = open.mapper().make(parser);
             malformed += parser.repaired() > repaired ? 1 : 0;
             return row;
         } catch (BadFieldException e) {
@@ -278,7 +278,7 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
             } else {
                 parser.skip(file.header().bytes(), file.header().lines());
             }
-            CsvRowMapper.Bound<R> bound = maker.bind(file, piece.name());
+            CsvRowMapper.Bound<R> bound = mapper.bind(file, piece.name());
             return new OpenPiece<>(new TextPiece(piece, file.dialect().text()), file.header(), parser, bound);
         } catch (IOException e) {
             EngineException failure = piece.failed(piece.start(), e);

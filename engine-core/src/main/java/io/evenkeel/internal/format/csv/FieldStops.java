@@ -75,7 +75,7 @@ final class FieldStops {
         for (int at = from; at < limit && count < wanted && !isStuck; at += BLOCK) {
             long stops = glance(bytes, at);
             if (isMarked || (wasInside | wasClosing | wasReturn) != 0 || limit - at < BLOCK) {
-                stops = lookCloser(bytes, at, stops, limit - at < BLOCK ? ~(-1L << (limit - at)) : -1);
+                stops = findOrAdd(bytes, at, stops, limit - at < BLOCK ? ~(-1L << (limit - at)) : -1);
             }
             wasStop = stops >>> 63;
             lines += linesOfBlock;
@@ -111,7 +111,7 @@ final class FieldStops {
     }
 
     /** Returns the candidate stops that are outside of quotes and before anything unusual. */
-    private long lookCloser(byte[] bytes, int at, long candidates, long read) {
+    private long findOrAdd(byte[] bytes, int at, long candidates, long read) {
         long quotes = bitsOf(quote, bytes, at) & read;
         long returns = bitsOf('\r', bytes, at) & read;
         long feeds = bitsOf('\n', bytes, at);

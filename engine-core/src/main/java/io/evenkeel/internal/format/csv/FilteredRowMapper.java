@@ -25,24 +25,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param where on the columns of the files, and of their paths
  */
-public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) implements CsvRowMapper<R> {
+public record FilteredRowMapper<R>(CsvRowMapper<R> mapper, ConditionNode where) implements CsvRowMapper<R> {
 
     @Override
     public Optional<RowClass> rowClass() {
-        return maker.rowClass();
+        return mapper.rowClass();
     }
 
     @Override
     public Optional<ScanBatch> newBatch() {
-        Optional<ScanBatch> batch = maker.newBatch();
+        Optional<ScanBatch> batch = mapper.newBatch();
         batch.ifPresent(rows ->
-                Outcomes.columns(where).forEach(name -> maker.componentOf(name).ifPresent(rows::require)));
+                Outcomes.columns(where).forEach(name -> mapper.componentOf(name).ifPresent(rows::require)));
         return batch;
     }
 
     @Override
     public Bound<R> bind(CsvFile file, String name) {
-        Bound<R> rows = maker.bind(file, name);
+        Bound<R> rows = mapper.bind(file, name);
         Map<String, Values> path = new HashMap<>();
         ValueOrder.TextReading reading = ValueOrder.TextReading.of(file.pathSpelling());
         for (String column : Outcomes.columns(where)) {
@@ -55,15 +55,15 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         return fields.isEmpty() && !path.isEmpty()
                 ? rows // All rows of a file that is read pass.
                 : new Filtered<>(
-                        maker,
+                        mapper,
                         rows,
                         where,
-                        fields.stream().filter(maker::isStringComponent).toList()::contains,
+                        fields.stream().filter(mapper::isStringComponent).toList()::contains,
                         path,
                         fields,
                         Columns.find(
                                 fields.stream()
-                                        .map(column -> maker.columnOf(column, file))
+                                        .map(column -> mapper.columnOf(column, file))
                                         .toList(),
                                 file,
                                 name));
@@ -71,7 +71,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
 
     private static final class Filtered<R> extends Bound<R> {
 
-        private final CsvRowMapper<R> maker;
+        private final CsvRowMapper<R> mapper;
         private final Bound<R> rows;
         private final ConditionNode where;
         private final Predicate<String> isString;
@@ -81,14 +81,14 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         private final ValueSpelling[] spellings;
 
         Filtered(
-                CsvRowMapper<R> maker,
+                CsvRowMapper<R> mapper,
                 Bound<R> rows,
                 ConditionNode where,
                 Predicate<String> isString,
                 Map<String, Values> path,
                 List<String> fields,
                 int[] places) {
-            this.maker = maker;
+            this.mapper = mapper;
             this.rows = rows;
             this.where = where;
             this.isString = isString;
@@ -106,12 +106,12 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
         /** Rows whose fields are all valid are tested on their vectors, if the predicate only needs components. */
         @Override
         Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
-            return maker.rowClass()
+            return mapper.rowClass()
                     .flatMap(ScanLayout::of)
                     .flatMap(layout -> rows.columns(parser, header).flatMap(columns -> {
                         Map<String, ScanLayout> components = new HashMap<>();
                         for (int i = 0; i < places.length; i++) {
-                            OptionalInt component = maker.componentOf(fields.get(i));
+                            OptionalInt component = mapper.componentOf(fields.get(i));
                             if (component.isPresent() && columns.place(component.getAsInt()) == places[i]) {
                                 components.put(
                                         fields.get(i), layout.properties().get(component.getAsInt()));

@@ -119,7 +119,7 @@ final class PlainRows {
 
     /** Slices a column's fields in this many rows, including their quotes. */
     void slice(int column, int rows, Slices into) {
-        into.lieIn(bytes);
+        into.pointInto(bytes);
         int[] starts = into.starts();
         int[] lengths = into.lengths();
         for (int row = 0, at = column; row < rows; row++, at += columns) {

@@ -100,7 +100,7 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
     /** Returns the action for rows that are sorted by partition directory; each task writes one file per directory. */
     default <T> PartitionAction<T, WrittenPart> writer(
             RowFormat<T> format, Compression compression, SerializableFunction<? super T, String> place) {
-        return new PlacedOutput<>(target(OutputFiles.ofThisMachine()), format, compression, place);
+        return new PartitionDirectoryOutput<>(target(OutputFiles.ofThisMachine()), format, compression, place);
     }
 
     /**

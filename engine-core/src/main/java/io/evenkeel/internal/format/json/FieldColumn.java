@@ -160,7 +160,7 @@ final class FieldColumn {
         if (source.reader() instanceof InferredValue inferred) {
             valid = inferred.beforeDoubtful(found, valid);
         }
-        slices.lieIn(written.bytes());
+        slices.pointInto(written.bytes());
         System.arraycopy(written.starts(), 0, slices.starts(), 0, valid);
         System.arraycopy(written.lengths(), 0, slices.lengths(), 0, valid);
         return column.isWanted() ? parser.read(column, at, valid) : parser.check(column, at, valid);
@@ -215,7 +215,7 @@ final class FieldColumn {
             } else if (found.isNull(row)) {
                 return reader.missing(source.field());
             } else if (quote == 0 && reader.plain() == String.class) {
-                return ValueParser.REFUSED;
+                return ValueParser.REJECTED;
             }
             String text = PlainValues.text(
                     written.bytes(), written.starts()[row] + quote, written.lengths()[row] - 2 * quote);
@@ -224,7 +224,7 @@ final class FieldColumn {
             }
             return reader.ofText(text, source.field());
         } catch (BadValueException e) {
-            return ValueParser.REFUSED; // the line is parsed again, which reports the reason
+            return ValueParser.REJECTED; // the line is parsed again, which reports the reason
         }
     }
 

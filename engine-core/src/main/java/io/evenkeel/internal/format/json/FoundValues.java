@@ -25,7 +25,7 @@ final class FoundValues {
 
     /** Marks the first {@code most} values as absent. */
     void clear(LinesAhead lines, int most) {
-        slices.lieIn(lines.bytes());
+        slices.pointInto(lines.bytes());
         Arrays.fill(slices.starts(), 0, most, lines.from());
         Arrays.fill(slices.lengths(), 0, most, Slices.ABSENT);
         if (nested != null) {

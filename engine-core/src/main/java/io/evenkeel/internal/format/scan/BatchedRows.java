@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 public final class BatchedRows {
 
     /** A sink that declines this many batches in a row gets single rows from then on, unless columns are pruned. */
-    private static final int MAX_REFUSALS = 2;
+    private static final int MAX_REJECTIONS = 2;
 
     private final ScanBatch open;
     private @Nullable ColumnRows batch;
     private int next;
     private @Nullable Exception failure;
-    private int refusals;
+    private int rejections;
 
     /** The sink for which columns are pruned. */
     private @Nullable ColumnSink readFor;
@@ -54,15 +54,15 @@ public final class BatchedRows {
      * @return false if the sink wants no more
      */
     public boolean push(Sink<? super Object> sink, Reader reader) throws Exception {
-        if (!give(sink)) {
+        if (!deliver(sink)) {
             return false;
         }
-        return !(sink instanceof ColumnSink || isDeclared) || push(sink, reader, MAX_REFUSALS);
+        return !(sink instanceof ColumnSink || isDeclared) || push(sink, reader, MAX_REJECTIONS);
     }
 
     /** Passes all rows to any sink, for a reader that cannot continue row by row. */
     public boolean pushAll(Sink<? super Object> sink, Reader reader) throws Exception {
-        return give(sink) && push(sink, reader, Integer.MAX_VALUE);
+        return deliver(sink) && push(sink, reader, Integer.MAX_VALUE);
     }
 
     /** Prunes columns from the first row on, for a reader to which opening a column is expensive. */
@@ -82,7 +82,7 @@ public final class BatchedRows {
     /** Removes the rows that were read and not delivered, so that the reader can detach those after them. */
     public List<Object> takeUndelivered() throws Exception {
         List<Object> rows = new ArrayList<>();
-        give(rows::add);
+        deliver(rows::add);
         return rows;
     }
 
@@ -98,18 +98,18 @@ public final class BatchedRows {
 
     /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that rejects batches. */
     public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
-        return (sink instanceof ColumnSink || isDeclared) ? pushAll(sink, reader) : give(sink);
+        return (sink instanceof ColumnSink || isDeclared) ? pushAll(sink, reader) : deliver(sink);
     }
 
-    private boolean push(Sink<? super Object> sink, Reader reader, int mostRefusals) throws Exception {
+    private boolean push(Sink<? super Object> sink, Reader reader, int maxRejections) throws Exception {
         boolean hasMore = true;
-        while (hasMore && (refusals < mostRefusals || open.isPruned())) {
+        while (hasMore && (rejections < maxRejections || open.isPruned())) {
             try {
                 hasMore = reader.fill(open);
             } catch (IOException | RuntimeException e) {
                 failure = e; // thrown after the rows before it were delivered
             }
-            if (!give(sink)) {
+            if (!deliver(sink)) {
                 return false;
             }
         }
@@ -117,15 +117,15 @@ public final class BatchedRows {
     }
 
     /** Delivers all rows that were read. Returns false if the sink wants no more. */
-    private boolean give(Sink<? super Object> sink) throws Exception {
+    private boolean deliver(Sink<? super Object> sink) throws Exception {
         ColumnSink columns = sink instanceof ColumnSink known ? known : null;
-        if (!giveOn(sink, null)) {
+        if (!deliverBatch(sink, null)) {
             return false;
         }
         if (open.size() > 0) {
             batch = open.rows();
             next = 0;
-            if (!giveOn(sink, columns)) {
+            if (!deliverBatch(sink, columns)) {
                 return false;
             }
         }
@@ -137,7 +137,7 @@ public final class BatchedRows {
         return true;
     }
 
-    private boolean giveOn(Sink<? super Object> sink, @Nullable ColumnSink columns) throws Exception {
+    private boolean deliverBatch(Sink<? super Object> sink, @Nullable ColumnSink columns) throws Exception {
         ColumnRows given = batch;
         if (given == null) {
             return true;
@@ -145,9 +145,9 @@ public final class BatchedRows {
         if (columns != null && given.size() - next >= ColumnRows.FEWEST_ROWS) {
             int before = next;
             next = given.offer(next, columns);
-            refusals = next == before ? refusals + 1 : 0;
+            rejections = next == before ? rejections + 1 : 0;
         }
-        boolean wantsMore = next >= 0 && (columns == null ? giveEach(given, sink) : giveRest(given, sink));
+        boolean wantsMore = next >= 0 && (columns == null ? deliverEach(given, sink) : deliverRest(given, sink));
         next = next < 0 ? ~next : next;
         if (next == given.size()) {
             if (columns != null && wantsMore && columns != readFor) {
@@ -162,7 +162,7 @@ public final class BatchedRows {
         return wantsMore;
     }
 
-    private boolean giveRest(ColumnRows given, Sink<? super Object> sink) throws Exception {
+    private boolean deliverRest(ColumnRows given, Sink<? super Object> sink) throws Exception {
         int reached = given.pushEach(next, sink);
         next = reached < 0 ? ~reached : reached;
         return reached >= 0;
@@ -170,7 +170,7 @@ public final class BatchedRows {
 
     /** Keeps {@link #given} exact at each row, because the sink may ask for it. */
     @SuppressWarnings("NullAway") // rows may be null
-    private boolean giveEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
+    private boolean deliverEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
         IntFunction<@Nullable Object> rows = given.byPosition();
         while (next < given.size()) {
             if (!sink.accept(rows.apply(next++))) {

@@ -126,8 +126,8 @@ public final class ScanFilter {
             return node == outcome;
         }
         ValueRange range = ranges.getOrDefault(branch.test(), ValueRange.ANY);
-        return (range.mayGive(branch.test(), true) && mayReach(branch.ifTrue(), outcome, ranges))
-                || (range.mayGive(branch.test(), false) && mayReach(branch.ifFalse(), outcome, ranges));
+        return (range.mayYield(branch.test(), true) && mayReach(branch.ifTrue(), outcome, ranges))
+                || (range.mayYield(branch.test(), false) && mayReach(branch.ifFalse(), outcome, ranges));
     }
 
     /** Returns whether the filters read a component, or a part of it. */

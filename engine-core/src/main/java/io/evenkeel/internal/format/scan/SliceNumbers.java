@@ -75,7 +75,7 @@ final class SliceNumbers {
      *
      * @param words a buffer of two words per row
      */
-    void glance(Slices slices, int count, long[] words, int[] numbers) {
+    void findQuickly(Slices slices, int count, long[] words, int[] numbers) {
         guess(slices.bytes(), slices.starts(), slices.lengths(), count, words, numbers);
         confirm(count, words, numbers);
     }

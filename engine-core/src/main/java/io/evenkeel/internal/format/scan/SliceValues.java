@@ -36,7 +36,7 @@ public final class SliceValues {
     private final Slices slices;
     private final Slices single = new Slices(1);
     private final Quoting quoting;
-    private final ValueParser maker;
+    private final ValueParser slowParser;
 
     /** Null once most values have turned out to be in another notation. */
     private @Nullable WordParser parser;
@@ -56,14 +56,15 @@ public final class SliceValues {
     /**
      * Reads what the slices hold at each call.
      *
-     * @param maker creates the value of a row of the slices
+     * @param slowParser creates the value of a row of the slices
      * @param parser converts the usual values of a logical type instead; null if there is none
      * @param columns the number of columns that share the memory
      */
-    public SliceValues(Slices slices, Quoting quoting, ValueParser maker, @Nullable WordParser parser, int columns) {
+    public SliceValues(
+            Slices slices, Quoting quoting, ValueParser slowParser, @Nullable WordParser parser, int columns) {
         this.slices = slices;
         this.quoting = quoting;
-        this.maker = maker;
+        this.slowParser = slowParser;
         this.parser = parser;
         this.maxOthers = Math.max(MIN_OTHERS, MAX_OTHERS / columns);
     }
@@ -104,8 +105,8 @@ public final class SliceValues {
         for (int row = into.parse(usual, slices, 0, count, at);
                 row < count;
                 row = into.parse(usual, slices, row + 1, count, at)) {
-            Object value = maker.make(row);
-            if (value == ValueParser.REFUSED) {
+            Object value = slowParser.make(row);
+            if (value == ValueParser.REJECTED) {
                 return row;
             }
             into.set(at + row, value);
@@ -125,24 +126,24 @@ public final class SliceValues {
             return number(count, true);
         }
         int row = 0;
-        while (row < count && maker.make(row) != ValueParser.REFUSED) {
+        while (row < count && slowParser.make(row) != ValueParser.REJECTED) {
             row++;
         }
         return row;
     }
 
     private boolean convert(int row, ComponentWriter into, int position) {
-        Object value = maker.make(row);
-        if (value != ValueParser.REFUSED) {
+        Object value = slowParser.make(row);
+        if (value != ValueParser.REJECTED) {
             into.set(position, value);
         }
-        return value != ValueParser.REFUSED;
+        return value != ValueParser.REJECTED;
     }
 
     /** Converts a value that is seen for the first time. The slices still have their quotes. */
     private boolean convertNew(int row, ComponentWriter into, int position) {
         if (into.isString() && slices.lengths()[row] >= 0) {
-            single.lieIn(slices.bytes());
+            single.pointInto(slices.bytes());
             single.starts()[0] = slices.starts()[row];
             single.lengths()[0] = slices.lengths()[row];
             quoting.unquote(single, 1);
@@ -188,9 +189,9 @@ public final class SliceValues {
     /** Finds the number of each row. Returns the first row whose new value was validated and rejected, or the count. */
     private int number(int count, boolean validates) {
         rows += count;
-        known.glance(slices, count, words, numbers);
+        known.findQuickly(slices, count, words, numbers);
         int row = nextMissed(0, count);
-        while (row < count && lookCloser(row, validates)) {
+        while (row < count && findOrAdd(row, validates)) {
             row = nextMissed(row + 1, count);
         }
         return row;
@@ -205,12 +206,12 @@ public final class SliceValues {
         return row;
     }
 
-    private boolean lookCloser(int row, boolean validates) {
+    private boolean findOrAdd(int row, boolean validates) {
         int start = slices.starts()[row];
         int length = slices.lengths()[row];
         int number = known.find(slices.bytes(), start, length);
         if (number == 0) {
-            if (validates && maker.make(row) == ValueParser.REFUSED) {
+            if (validates && slowParser.make(row) == ValueParser.REJECTED) {
                 return false;
             }
             number = known.add(slices.bytes(), start, length);

@@ -25,7 +25,7 @@ public final class Slices {
     }
 
     /** Sets the buffer. */
-    public void lieIn(byte[] buffer) {
+    public void pointInto(byte[] buffer) {
         bytes = buffer;
     }
 

@@ -19,7 +19,7 @@ public final class TextColumnParser {
     }
 
     private final Slices slices;
-    private final ValueParser maker;
+    private final ValueParser slowParser;
 
     private final Class<?> box;
     private final boolean isNumber;
@@ -28,16 +28,16 @@ public final class TextColumnParser {
 
     /** Creates a parser; the arguments are as for {@link SliceValues}. */
     public TextColumnParser(
-            Slices slices, Quoting quoting, ValueParser maker, Class<?> type, int columns, Notation notation) {
+            Slices slices, Quoting quoting, ValueParser slowParser, Class<?> type, int columns, Notation notation) {
         this.slices = slices;
-        this.maker = maker;
+        this.slowParser = slowParser;
         this.box = Primitives.box(type);
         this.isNumber = notation != Notation.NONE && (box == Integer.class || box == Long.class || box == Double.class);
         this.mayHavePoint = box == Double.class && notation == Notation.ALL;
         this.values = new SliceValues(
                 slices,
                 quoting,
-                isNumber ? this::boxed : maker,
+                isNumber ? this::boxed : slowParser,
                 notation == Notation.ALL ? TextWordParsers.of(type) : null,
                 columns);
     }
@@ -72,7 +72,7 @@ public final class TextColumnParser {
             row = readShort(words, at, row, count);
             if (row < count) {
                 Object value = boxed(row);
-                if (value == ValueParser.REFUSED) {
+                if (value == ValueParser.REJECTED) {
                     break;
                 }
                 column.set(at + row++, value);
@@ -95,12 +95,12 @@ public final class TextColumnParser {
         int length = Math.max(0, slices.lengths()[row]);
         if (box == Double.class) {
             double number = PlainNumbers.decimal(slices.bytes(), start, length, mayHavePoint);
-            return Double.isNaN(number) ? maker.make(row) : Double.valueOf(number);
+            return Double.isNaN(number) ? slowParser.make(row) : Double.valueOf(number);
         }
         long number = PlainNumbers.whole(slices.bytes(), start, length);
         if (box == Long.class) {
-            return number == PlainNumbers.NO_WHOLE ? maker.make(row) : Long.valueOf(number);
+            return number == PlainNumbers.NO_WHOLE ? slowParser.make(row) : Long.valueOf(number);
         }
-        return number == (int) number ? Integer.valueOf((int) number) : maker.make(row);
+        return number == (int) number ? Integer.valueOf((int) number) : slowParser.make(row);
     }
 }

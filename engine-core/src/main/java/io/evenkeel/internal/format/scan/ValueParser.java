@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 public interface ValueParser {
 
     /** Returned for an invalid value. The rows before it are kept, and the reader reports the cause. */
-    Object REFUSED = new Object();
+    Object REJECTED = new Object();
 
-    /** Returns the value of a row, or {@link #REFUSED}. */
+    /** Returns the value of a row, or {@link #REJECTED}. */
     @Nullable
     Object make(int number);
 }

@@ -21,7 +21,7 @@ public record ValueRange(@Nullable Object min, @Nullable Object max, boolean may
     }
 
     /** Returns whether a test of these values may have a result. */
-    boolean mayGive(Decision.Test test, boolean result) {
+    boolean mayYield(Decision.Test test, boolean result) {
         if (test instanceof Decision.IsNull) {
             return result ? mayBeNull : mayBePresent;
         } else if (test instanceof Decision.Compared compared) {

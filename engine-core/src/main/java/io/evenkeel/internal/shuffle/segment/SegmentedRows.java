@@ -56,7 +56,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     private final Lanes lanes;
     private final @Nullable Segment[] segments;
     private final ChunkEncoder encoder;
-    private final PlacedChunks placed;
+    private final DirectChunkWriter placed;
     private final ChunkScratch scratch;
     private final SegmentMemory memory;
 
@@ -81,7 +81,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         this.lanes = new Lanes(spec.reducers());
         this.segments = new Segment[spec.reducers()];
         this.encoder = new ChunkEncoder(context.settings(), context.raw());
-        this.placed = new PlacedChunks(sink, encoder);
+        this.placed = new DirectChunkWriter(sink, encoder);
         this.scratch = new ChunkScratch(context.settings());
         this.memory = new SegmentMemory(context.memory(), this, forecast.firstBytes(spec.shuffle()));
     }

@@ -69,7 +69,7 @@ final class NaiveJoin {
         List<Object> rows = new ArrayList<>();
         for (Pair<Object, Object> row : left) {
             List<Pair<Object, Object>> matches = matches(type, row, right);
-            if (type.givesPairs()) {
+            if (type.emitsPairs()) {
                 matches.forEach(match -> rows.add(new Pair<>(row.key(), new Pair<>(row.value(), match.value()))));
                 if (matches.isEmpty() && type.keepsLeft()) {
                     rows.add(new Pair<>(row.key(), new Pair<>(row.value(), null)));

@@ -162,7 +162,7 @@ class OperatorsTest {
 
         @Override
         protected List<Integer> expected() {
-            RowDraws draws = new RowDraws(0);
+            RowRandom draws = new RowRandom(0);
             return IntStream.range(0, ROWS.size())
                     .filter(place -> {
                         draws.at(place);

@@ -52,7 +52,7 @@ class PlainNumbersTest {
     /** What is read many at a time is what is read alone. */
     private static void checkShort(String text) {
         Slices one = new Slices(1);
-        one.lieIn((text + ".4-5,".substring(text.length() % 5) + "7".repeat(Slices.SLACK))
+        one.pointInto((text + ".4-5,".substring(text.length() % 5) + "7".repeat(Slices.SLACK))
                 .getBytes(StandardCharsets.ISO_8859_1));
         one.lengths()[0] = text.length();
         long[] ints = {0};

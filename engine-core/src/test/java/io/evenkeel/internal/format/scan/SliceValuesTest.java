@@ -38,7 +38,7 @@ class SliceValuesTest {
             out.writeBytes(bytes);
             out.write(random.nextInt());
         }
-        slices.lieIn(Arrays.copyOf(out.toByteArray(), out.size() + Slices.SLACK));
+        slices.pointInto(Arrays.copyOf(out.toByteArray(), out.size() + Slices.SLACK));
     }
 
     @Test

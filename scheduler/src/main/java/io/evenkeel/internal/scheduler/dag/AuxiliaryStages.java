@@ -223,7 +223,7 @@ final class AuxiliaryStages {
         }
         // A key that was counted on a side must be there whenever that side is computed again.
         boolean isJoin = site.operator() instanceof ReduceOperator.AnyJoin join
-                && join.type().givesPairs();
+                && join.type().emitsPairs();
         return isJoin && maySplit && site.reducers() > 1 && node.determinism() != Determinism.INDETERMINATE
                 ? List.of(new KeyLanes(false), new KeyLanes(true), new KeyLanes(true))
                 : List.of();

@@ -124,7 +124,7 @@ record Producer(PlanNode node, Map<Integer, Producer> inputs) {
     /** Returns the combiner for an input of an operator in place, if they are shuffled after all. */
     @Nullable
     Combiner<Object, Object> combiner(int input) {
-        if (operator() instanceof ReduceOperator.Join join && !join.type().givesPairs() && input == 1) {
+        if (operator() instanceof ReduceOperator.Join join && !join.type().emitsPairs() && input == 1) {
             return Combiners.untyped(Combiners.counting()); // only the presence of a key matters
         }
         return operator() instanceof ReduceOperator.Aggregate aggregate ? aggregate.combiner() : null;

@@ -220,7 +220,7 @@ final class ReadSites {
             } else if (place.isNested()) {
                 return Optional.of("a later operation reads whole partitions");
             }
-            return showsCount && isCountGiven(place.node())
+            return showsCount && isCountExplicit(place.node())
                     ? Optional.of("the program set the partition count")
                     : Optional.empty();
         }
@@ -234,7 +234,7 @@ final class ReadSites {
             boolean countGiven = showsCount
                     || keepsCount
                     || site.inPlace().isPresent()
-                    || isCountGiven(place.node())
+                    || isCountExplicit(place.node())
                     || (isShuffled && hasOrderedGroups(place.node(), site));
             site = site.limited(fixed(), countGiven, isDealtOut ? Set.of() : site.splittable(), singleKey);
             found.add(
@@ -253,13 +253,13 @@ final class ReadSites {
     }
 
     /** Returns whether the program set the partition count of a shuffle whose partitions a node still has. */
-    private static boolean isCountGiven(PlanNode node) {
+    private static boolean isCountExplicit(PlanNode node) {
         Deque<PlanNode> open = new ArrayDeque<>(List.of(node));
         for (int seen = 0; seen < MAX_SEARCHED_NODES && !open.isEmpty(); seen++) {
             PlanNode at = open.remove();
             if (!(at instanceof ExchangeNode exchange)) {
                 open.addAll(at.inputs());
-            } else if (exchange.partitioning().isCountGiven()) {
+            } else if (exchange.partitioning().isCountExplicit()) {
                 return true;
             }
         }

@@ -42,7 +42,7 @@ final class DriverLoop implements AutoCloseable {
     private final AdaptiveRules rules;
     private final boolean ticking;
     private final EventBus events;
-    private final DecisionCarrier carrier;
+    private final DecisionExecutor carrier;
     private final WaitingTasks waiting = new WaitingTasks();
     private final Thread thread;
     private volatile boolean stopped;
@@ -57,7 +57,7 @@ final class DriverLoop implements AutoCloseable {
 
     private @Nullable DriverMessage atHand;
 
-    DriverLoop(SchedulingSettings settings, AdaptiveRules rules, EventBus events, DecisionCarrier carrier) {
+    DriverLoop(SchedulingSettings settings, AdaptiveRules rules, EventBus events, DecisionExecutor carrier) {
         this.settings = settings;
         this.rules = rules;
         this.scheduler = new SchedulerCore(settings, rules, carrier::holders, 0);

@@ -111,7 +111,7 @@ public abstract class DriverRunner implements PlanRunner {
         MemorySettings.from(configuration)
                 .notice()
                 .ifPresent(notice -> LoggerFactory.getLogger(DriverRunner.class).warn(notice));
-        DecisionCarrier carrier = new DecisionCarrier(
+        DecisionExecutor carrier = new DecisionExecutor(
                 events, stages, blocks, new ShuffleCounts(events, SketchSettings.from(configuration)), readings);
         this.loop = new DriverLoop(SchedulingSettings.from(configuration), rules, events, carrier);
     }

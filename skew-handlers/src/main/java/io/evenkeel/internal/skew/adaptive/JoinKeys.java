@@ -93,7 +93,7 @@ final class JoinKeys {
     static JoinKeys of(ReadSite site, List<ShuffleVolume> volumes, RuntimeStatistics statistics) {
         JoinKeys keys = new JoinKeys();
         if (site.operator() instanceof ReduceOperator.AnyJoin join
-                && join.type().givesPairs()
+                && join.type().emitsPairs()
                 && !visitsOneRow(join)) {
             long[] untracked = volumes.stream()
                     .mapToLong(volume -> volume.keys().untrackedRecords())

@@ -14,6 +14,6 @@ record KeyCounts(double left, double right) {
     double work(JoinType type, Grid grid) {
         double lefts = left / grid.lines();
         double rights = right / grid.columns();
-        return lefts + rights + (type.givesPairs() ? lefts * rights : 0);
+        return lefts + rights + (type.emitsPairs() ? lefts * rights : 0);
     }
 }

@@ -30,7 +30,7 @@ final class Legality {
     static boolean mayCopy(JoinType type, Side copied) {
         return switch (copied) {
             case RIGHT -> !type.keepsRight();
-            case LEFT -> !type.keepsLeft() && type.givesPairs();
+            case LEFT -> !type.keepsLeft() && type.emitsPairs();
         };
     }
 

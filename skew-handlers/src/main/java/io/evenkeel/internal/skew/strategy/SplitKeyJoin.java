@@ -59,7 +59,7 @@ final class SplitKeyJoin {
             work += counts.work(type);
         }
         work += Math.max(0, otherLefts) + Math.max(0, otherRights);
-        if (type.givesPairs()) { // each of the other rows is assumed to have one match
+        if (type.emitsPairs()) { // each of the other rows is assumed to have one match
             work += Math.max(0, Math.max(otherLefts, otherRights));
         }
         return new SplitKeyJoin(type, step.maxSalts(), keys, nulls == null ? 0 : nulls.left() + nulls.right(), work);

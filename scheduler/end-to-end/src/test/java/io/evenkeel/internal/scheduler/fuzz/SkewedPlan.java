@@ -105,11 +105,11 @@ public record SkewedPlan(KeyedDataset<Object, Long> dataset, List<Pair<Object, L
         List<Pair<Object, Long>> joined = new ArrayList<>();
         for (Pair<Object, Long> row : rows) {
             List<Long> matches = row.key() == null ? List.of() : rights.getOrDefault(row.key(), List.of());
-            if (type.givesPairs()) {
+            if (type.emitsPairs()) {
                 matches.forEach(match -> joined.add(Pair.of(row.key(), both(row.value(), match))));
             }
             if (matches.isEmpty() ? type.keepsLeft() : type == JoinType.SEMI) {
-                joined.add(type.givesPairs() ? Pair.of(row.key(), both(row.value(), null)) : row);
+                joined.add(type.emitsPairs() ? Pair.of(row.key(), both(row.value(), null)) : row);
             }
         }
         right.rows.stream()

@@ -91,7 +91,7 @@ record SkewedRows(List<Pair<@Nullable String, Integer>> rows) {
             List<Integer> matches = row.key() == null && !type.matchesNull()
                     ? List.of()
                     : rightByKey.getOrDefault(row.key(), List.of());
-            if (type.givesPairs()) {
+            if (type.emitsPairs()) {
                 matches.forEach(match -> expected.add(text(row.key(), row.value(), match)));
                 if (matches.isEmpty() && type.keepsLeft()) {
                     expected.add(text(row.key(), row.value(), null));

@@ -64,14 +64,14 @@ final class JoinOracle {
                 if (matches(type, l.key(), right.get(r).key())) {
                     isMatched = true;
                     rightMatched[r] = true;
-                    if (type.givesPairs()) {
+                    if (type.emitsPairs()) {
                         rows.add(new Pair<>(
                                 l.key(), new Pair<>(l.value(), right.get(r).value())));
                     }
                 }
             }
-            if (type.givesPairs() ? type.keepsLeft() && !isMatched : isMatched == (type == JoinType.SEMI)) {
-                rows.add(type.givesPairs() ? new Pair<>(l.key(), new Pair<>(l.value(), null)) : l);
+            if (type.emitsPairs() ? type.keepsLeft() && !isMatched : isMatched == (type == JoinType.SEMI)) {
+                rows.add(type.emitsPairs() ? new Pair<>(l.key(), new Pair<>(l.value(), null)) : l);
             }
         }
         for (int r = 0; r < right.size(); r++) {

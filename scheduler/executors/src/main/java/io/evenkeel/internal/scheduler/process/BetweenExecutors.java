@@ -13,9 +13,9 @@ sealed interface BetweenExecutors extends Serializable {
     /**
      * Asks for a block; the answer is the number of a stream, or null if the block is absent.
      *
-     * @param maker the attempt that created it; the holder may not yet know that it is published
+     * @param producer the attempt that created it; the holder may not yet know that it is published
      */
-    record OpenBlock(BlockId block, @Nullable TaskAttemptId maker) implements BetweenExecutors {}
+    record OpenBlock(BlockId block, @Nullable TaskAttemptId producer) implements BetweenExecutors {}
 
     /** Asks for the next chunk of a stream; the answer at its end is null. */
     record NextChunk(int stream) implements BetweenExecutors {}
@@ -23,7 +23,7 @@ sealed interface BetweenExecutors extends Serializable {
     record CloseStream(int stream) implements BetweenExecutors {}
 
     /** Asks to store a replica of a block, whose chunks are in a stream of the sender. */
-    record TakeCopy(BlockId block, StorageLevel level, TaskAttemptId maker, int port, int stream)
+    record TakeCopy(BlockId block, StorageLevel level, TaskAttemptId producer, int port, int stream)
             implements BetweenExecutors {}
 
     /** Asks for an idle slot, under a number that the asker has chosen; the answer is whether there was one. */
@@ -44,5 +44,5 @@ sealed interface BetweenExecutors extends Serializable {
     record Chunk(String codec, int rows, byte[] bytes) implements Serializable {}
 
     /** The address of another executor, and the attempt that created the block that it holds: an answer. */
-    record Place(ExecutorId executor, int port, @Nullable TaskAttemptId maker) implements Serializable {}
+    record Place(ExecutorId executor, int port, @Nullable TaskAttemptId producer) implements Serializable {}
 }

@@ -115,9 +115,9 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     public Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) throws IOException {
         EndpointRef holder = other(from);
         BetweenExecutors.Place place = places.get(from);
-        TaskAttemptId maker = place == null ? null : place.maker();
+        TaskAttemptId producer = place == null ? null : place.producer();
         Integer stream =
-                ExecutorProtocol.awaitHere(holder.ask(new BetweenExecutors.OpenBlock(block, maker)), Integer.class);
+                ExecutorProtocol.awaitHere(holder.ask(new BetweenExecutors.OpenBlock(block, producer)), Integer.class);
         return stream == null ? Optional.empty() : Optional.of(new FetchedChunks(holder, stream));
     }
 
@@ -188,7 +188,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     private @Nullable Integer open(BetweenExecutors.OpenBlock open, Peer reader) throws IOException {
-        Optional<SerializedBatches> chunks = store().chunks(open.block(), open.maker());
+        Optional<SerializedBatches> chunks = store().chunks(open.block(), open.producer());
         if (chunks.isEmpty()) {
             return null;
         }
@@ -201,9 +201,9 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     private void copy(BetweenExecutors.TakeCopy take, Peer sender, Answer answer) {
         try (SerializedBatches chunks =
                 new FetchedChunks(environment.connect(sender, take.port(), ExecutorProtocol.BLOCKS), take.stream())) {
-            boolean isTaken = store().receive(take.block(), take.level(), take.maker(), chunks);
+            boolean isTaken = store().receive(take.block(), take.level(), take.producer(), chunks);
             if (isTaken) {
-                ExecutorProtocol.await(driver.ask(new ToDriver.TookCopy(take.block(), take.maker())), Boolean.class);
+                ExecutorProtocol.await(driver.ask(new ToDriver.TookCopy(take.block(), take.producer())), Boolean.class);
             }
             answer.give(isTaken);
         } catch (Throwable e) { // an Error too: the creator waits

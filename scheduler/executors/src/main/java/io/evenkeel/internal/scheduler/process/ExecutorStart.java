@@ -1,6 +1,6 @@
 package io.evenkeel.internal.scheduler.process;
 
-import io.evenkeel.internal.launcher.ProgramPlaces;
+import io.evenkeel.internal.launcher.ProgramLocations;
 import java.io.Serializable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,5 +30,5 @@ record ExecutorStart(
         String endpoint,
         Map<String, String> settings,
         Map<String, String> stores,
-        @Nullable ProgramPlaces program)
+        @Nullable ProgramLocations program)
         implements Serializable {}

@@ -25,7 +25,7 @@ import io.evenkeel.internal.scheduler.driver.AttemptEnded;
 import io.evenkeel.internal.scheduler.driver.DriverRunner;
 import io.evenkeel.internal.scheduler.job.Providers;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
-import io.evenkeel.internal.task.AddedAmounts;
+import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.internal.task.JavaBytes;
 import java.io.IOException;
 import java.time.Duration;
@@ -272,7 +272,7 @@ public final class ProcessRunner extends DriverRunner {
             RemoteExecutor executor = processes.get(other);
             if (executor != null) {
                 places.add(new BetweenExecutors.Place(
-                        other, executor.port(), executor.blocks().maker(block)));
+                        other, executor.port(), executor.blocks().producer(block)));
             }
         }
         return places;
@@ -294,7 +294,7 @@ public final class ProcessRunner extends DriverRunner {
     }
 
     Map<AccumulatorId, Object> decoded(Map<AccumulatorId, EncodedRows> added) {
-        return AddedAmounts.decode(added, codecs());
+        return AccumulatorUpdates.decode(added, codecs());
     }
 
     /** Returns a task's exception, as the program's own object if it can be deserialised. */

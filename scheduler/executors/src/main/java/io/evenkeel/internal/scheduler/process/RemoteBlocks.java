@@ -33,9 +33,11 @@ final class RemoteBlocks implements CachedBlocks {
     }
 
     /** Records the blocks that an attempt has created. */
-    synchronized void made(TaskAttemptId maker, Collection<BlockId> blocks) {
+    synchronized void made(TaskAttemptId producer, Collection<BlockId> blocks) {
         if (!blocks.isEmpty()) {
-            unpublished.computeIfAbsent(maker, unknown -> new LinkedHashSet<>()).addAll(blocks);
+            unpublished
+                    .computeIfAbsent(producer, unknown -> new LinkedHashSet<>())
+                    .addAll(blocks);
         }
     }
 
@@ -44,25 +46,25 @@ final class RemoteBlocks implements CachedBlocks {
     }
 
     /** Returns the attempt that created a published block; null if there is none. */
-    synchronized @Nullable TaskAttemptId maker(BlockId block) {
+    synchronized @Nullable TaskAttemptId producer(BlockId block) {
         return published.get(block);
     }
 
     @Override
-    public synchronized List<BlockId> unpublished(TaskAttemptId maker) {
-        return List.copyOf(unpublished.getOrDefault(maker, Set.of()));
+    public synchronized List<BlockId> unpublished(TaskAttemptId producer) {
+        return List.copyOf(unpublished.getOrDefault(producer, Set.of()));
     }
 
     @Override
-    public void publish(BlockId id, TaskAttemptId maker) {
+    public void publish(BlockId id, TaskAttemptId producer) {
         synchronized (this) {
-            Set<BlockId> made = unpublished.get(maker);
+            Set<BlockId> made = unpublished.get(producer);
             if (made == null || !made.remove(id)) {
                 return;
             }
-            published.putIfAbsent(id, maker);
+            published.putIfAbsent(id, producer);
         }
-        executor.tell(new ToExecutor.PublishBlock(id, maker));
+        executor.tell(new ToExecutor.PublishBlock(id, producer));
     }
 
     @Override
@@ -71,13 +73,13 @@ final class RemoteBlocks implements CachedBlocks {
     }
 
     @Override
-    public void discard(TaskAttemptId maker) {
+    public void discard(TaskAttemptId producer) {
         synchronized (this) {
-            if (unpublished.remove(maker) == null) {
+            if (unpublished.remove(producer) == null) {
                 return;
             }
         }
-        executor.tell(new ToExecutor.DiscardBlocks(maker));
+        executor.tell(new ToExecutor.DiscardBlocks(producer));
     }
 
     @Override

@@ -152,7 +152,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         } else if (message instanceof ToDriver.AskBroadcast ask) {
             answer.give(runner.piece(ask));
         } else if (message instanceof ToDriver.TookCopy copy) {
-            blocks.made(copy.maker(), List.of(copy.block()));
+            blocks.made(copy.producer(), List.of(copy.block()));
             answer.give(true);
         } else if (message instanceof ToDriver.LostBlock lost) {
             blocks.lost(lost.block());

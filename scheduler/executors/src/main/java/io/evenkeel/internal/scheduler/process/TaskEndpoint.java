@@ -13,7 +13,7 @@ import io.evenkeel.internal.scheduler.local.InProcessExecutor;
 import io.evenkeel.internal.scheduler.local.InterruptTimer;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.internal.shuffle.MapStatus;
-import io.evenkeel.internal.task.AddedAmounts;
+import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.TaskDescription;
@@ -101,9 +101,9 @@ final class TaskEndpoint implements Endpoint {
         } else if (message instanceof ToExecutor.DropBroadcast drop) {
             executor.drop(drop.broadcast());
         } else if (message instanceof ToExecutor.PublishBlock publish) {
-            services.blocks().publish(publish.block(), publish.maker());
+            services.blocks().publish(publish.block(), publish.producer());
         } else if (message instanceof ToExecutor.DiscardBlocks discard) {
-            services.blocks().discard(discard.maker());
+            services.blocks().discard(discard.producer());
         } else if (message instanceof ToExecutor.RemoveDataset remove) {
             services.blocks().remove(remove.dataset());
         } else if (message instanceof ToExecutor.CountKept count) {
@@ -153,11 +153,13 @@ final class TaskEndpoint implements Endpoint {
             end = new ToDriver.Mapped(
                     mapped.status(),
                     mapped.statistics(),
-                    AddedAmounts.encode(mapped.added(), services.codecs()),
+                    AccumulatorUpdates.encode(mapped.added(), services.codecs()),
                     mapped.split());
         } else if (outcome instanceof TaskOutcome.Answered answered) {
             end = new ToDriver.Answered(
-                    answered.answer(), AddedAmounts.encode(answered.added(), services.codecs()), answered.split());
+                    answered.answer(),
+                    AccumulatorUpdates.encode(answered.added(), services.codecs()),
+                    answered.split());
         } else {
             end = failed(Objects.requireNonNull(ended.failure()), (TaskOutcome.Failed) outcome);
         }

@@ -82,7 +82,7 @@ sealed interface ToDriver extends Serializable {
     record WhoIsIdle() implements ToDriver {}
 
     /** Reports a stored replica; the sender waits for the acknowledgement. */
-    record TookCopy(BlockId block, TaskAttemptId maker) implements ToDriver {}
+    record TookCopy(BlockId block, TaskAttemptId producer) implements ToDriver {}
 
     /** A published block is lost. */
     record LostBlock(BlockId block) implements ToDriver {}

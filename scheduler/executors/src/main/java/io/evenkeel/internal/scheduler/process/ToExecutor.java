@@ -48,9 +48,9 @@ sealed interface ToExecutor extends Serializable {
 
     record DropBroadcast(BroadcastId broadcast) implements ToExecutor {}
 
-    record PublishBlock(BlockId block, TaskAttemptId maker) implements ToExecutor {}
+    record PublishBlock(BlockId block, TaskAttemptId producer) implements ToExecutor {}
 
-    record DiscardBlocks(TaskAttemptId maker) implements ToExecutor {}
+    record DiscardBlocks(TaskAttemptId producer) implements ToExecutor {}
 
     record RemoveDataset(NodeId dataset) implements ToExecutor {}
 

@@ -28,7 +28,7 @@ import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShuffleStatistics;
 import io.evenkeel.internal.shuffle.sketch.SketchSettings;
-import io.evenkeel.internal.task.AddedAmounts;
+import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.stats.Accumulator;
 import java.util.HashMap;
 import java.util.List;
@@ -180,7 +180,7 @@ final class ReportedTasks implements AutoCloseable {
                 .toList();
         for (CachedOrigin origin : origins) {
             if (stageInputs.containsKey(origin.attempt().stage())) {
-                accumulate(report.job(), origin.attempt(), AddedAmounts.decode(origin.added(), codecs));
+                accumulate(report.job(), origin.attempt(), AccumulatorUpdates.decode(origin.added(), codecs));
                 versions.read(origin.attempt(), origin.inputVersion());
                 versions.read(origin.attempt(), origin.cachedVersions());
                 if (origin.isCheckpoint()) {
@@ -188,7 +188,7 @@ final class ReportedTasks implements AutoCloseable {
                 }
             }
         }
-        Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
+        Map<AccumulatorId, Object> added = AccumulatorUpdates.decode(report.added(), codecs);
         accumulate(report.job(), report.attempt(), added);
         Set<CachedVersion> cachedVersions = CachedVersion.of(origins);
         versions.read(report.attempt(), inputVersion);

@@ -7,7 +7,7 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.MapStatus;
-import io.evenkeel.internal.task.AddedAmounts;
+import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.RowCounts;
@@ -66,7 +66,7 @@ record TaskReport(
                     services.executor(),
                     mapped.status(),
                     mapped.statistics(),
-                    AddedAmounts.encode(mapped.added(), services.codecs()),
+                    AccumulatorUpdates.encode(mapped.added(), services.codecs()),
                     cachedInputs,
                     mapped.metrics(),
                     mapped.rows(),
@@ -80,7 +80,7 @@ record TaskReport(
                 services.executor(),
                 null,
                 null,
-                AddedAmounts.encode(answered.added(), services.codecs()),
+                AccumulatorUpdates.encode(answered.added(), services.codecs()),
                 cachedInputs,
                 answered.metrics(),
                 answered.rows(),

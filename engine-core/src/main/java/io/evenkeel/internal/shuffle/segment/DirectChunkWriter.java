@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Writes chunks directly to their final position in the data file, in arrival order. This requires a single data file,
  * and ends permanently with the first chunk that the encoder compresses. Confined to the task's thread.
  */
-final class PlacedChunks {
+final class DirectChunkWriter {
 
     private final SegmentSink sink;
     private final ChunkEncoder encoder;
     private boolean isOpen = true;
     private @Nullable FileAppender file;
 
-    PlacedChunks(SegmentSink sink, ChunkEncoder encoder) {
+    DirectChunkWriter(SegmentSink sink, ChunkEncoder encoder) {
         this.sink = sink;
         this.encoder = encoder;
     }

@@ -5,34 +5,34 @@ import io.evenkeel.operator.TaskContext;
 
 /**
  * An operator that uses random numbers per row. They depend only on the seed and the row's position in the dataset; see
- * {@link RowDraws}.
+ * {@link RowRandom}.
  */
-public interface DrawingOperator<I, O> extends Operator<I, O> {
+public interface RandomOperator<I, O> extends Operator<I, O> {
 
     /** Returns the offsets of its input rows. */
     RowOffsets offsets();
 
     /** Returns the same operator for an input with other partitions, whose offsets are yet to be assigned. */
-    DrawingOperator<I, O> withUnassignedOffsets();
+    RandomOperator<I, O> withUnassignedOffsets();
 
     /** Opens the operator on its input; {@code draws} supplies the random numbers for the input's current row. */
-    Records<O> open(Records<I> input, RowDraws draws) throws Exception;
+    Records<O> open(Records<I> input, RowRandom draws) throws Exception;
 
     /** Opens the operator and tracks row positions at its own input. */
     @Override
     default Records<O> open(Records<I> input, TaskContext context) throws Exception {
-        RowDraws draws = new RowDraws(0);
+        RowRandom draws = new RowRandom(0);
         int partition = context.partition().value();
         return open(new OffsetOperator<I>(offsets(), partition, draws).open(input, context), draws);
     }
 
     /** Returns this operator with random numbers whose current row is tracked elsewhere. */
-    default Operator<I, O> drawingFrom(RowDraws draws) {
+    default Operator<I, O> boundTo(RowRandom draws) {
         return new Bound<>(this, draws);
     }
 
     /** An operator bound to its random numbers. Confined to the task's thread. */
-    record Bound<I, O>(DrawingOperator<I, O> drawing, RowDraws draws) implements Operator<I, O> {
+    record Bound<I, O>(RandomOperator<I, O> drawing, RowRandom draws) implements Operator<I, O> {
 
         @Override
         public String name() {

@@ -20,16 +20,16 @@ import org.objectweb.asm.tree.VarInsnNode;
  *     {@code java.lang.runtime.ObjectMethods}, or to its {@linkplain Prelinked prelinked} form
  * @param constructor whether the canonical constructor only assigns each component
  */
-record CompilersParts(boolean equality, boolean constructor) {
+record GeneratedMembers(boolean equality, boolean constructor) {
 
     private static final String OBJECT_METHODS = "java/lang/runtime/ObjectMethods";
 
-    static CompilersParts of(Class<?> record) {
+    static GeneratedMembers of(Class<?> record) {
         RecordComponent[] components = record.getRecordComponents();
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         String constructor = MethodType.methodType(void.class, types).toMethodDescriptorString();
-        return new CompilersParts(
+        return new GeneratedMembers(
                 isGenerated(record, "equals", "(Ljava/lang/Object;)Z") && isGenerated(record, "hashCode", "()I"),
                 onlyAssigns(instructions(record, "<init>", constructor), components));
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param place the directory that a row belongs to
  */
-record PlacedOutput<T>(
+record PartitionDirectoryOutput<T>(
         OutputTarget target,
         RowFormat<T> format,
         Compression compression,

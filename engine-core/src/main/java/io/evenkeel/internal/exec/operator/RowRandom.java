@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * <p>Positions, seeds and numbers are mixed by the output function of SplitMix64 (Steele, Lea, Flood 2014). Seeds a
  * fixed distance apart would give {@link SplittableRandom} one stream, started at several points.
  */
-public final class RowDraws {
+public final class RowRandom {
 
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
@@ -22,7 +22,7 @@ public final class RowDraws {
     /**
      * @param below the number of upstream operators that use random numbers for the same rows
      */
-    public RowDraws(int below) {
+    public RowRandom(int below) {
         this.first = (long) below << 32;
     }
 

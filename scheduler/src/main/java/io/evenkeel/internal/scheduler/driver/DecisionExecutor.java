@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Confined to the driver's loop.
  */
-final class DecisionCarrier {
+final class DecisionExecutor {
 
     /** How many failures are remembered, so that the one that ended a job can be shown with its stack. */
     private static final int REMEMBERED_FAILURES = 1000;
@@ -70,7 +70,7 @@ final class DecisionCarrier {
         }
     };
 
-    DecisionCarrier(
+    DecisionExecutor(
             EventBus events, StageBytes stages, ExecutorBlocks blocks, ShuffleCounts counts, DecidedReads readings) {
         this.counts = counts;
         this.readings = readings;
@@ -277,7 +277,7 @@ final class DecisionCarrier {
             try {
                 executor.drop(output);
             } catch (IOException e) {
-                LoggerFactory.getLogger(DecisionCarrier.class)
+                LoggerFactory.getLogger(DecisionExecutor.class)
                         .warn("{} stays until its executor's directories are removed", output.indexFile(), e);
             }
         }
@@ -315,7 +315,7 @@ final class DecisionCarrier {
 
     private void notice(Decision decision) {
         if (decision instanceof Decision.ExecutorExcluded excluded) {
-            LoggerFactory.getLogger(DecisionCarrier.class)
+            LoggerFactory.getLogger(DecisionExecutor.class)
                     .warn(
                             "{} is temporarily excluded from scheduling ({}): {} have failed there",
                             excluded.executor(),

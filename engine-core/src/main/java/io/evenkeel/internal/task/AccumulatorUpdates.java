@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Encodes an attempt's accumulator updates for transfer from another process to the driver. Stateless. */
-public final class AddedAmounts {
+public final class AccumulatorUpdates {
 
-    private AddedAmounts() {}
+    private AccumulatorUpdates() {}
 
     /** Returns the updates as bytes, since they may be user objects. */
     @SuppressWarnings("NonApiType") // it is sent

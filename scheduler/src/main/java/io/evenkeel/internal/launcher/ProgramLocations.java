@@ -19,7 +19,7 @@ import java.util.Map;
  * @param files those that are resources, by their names
  * @param nativeDirectories the directories of its native libraries
  */
-public record ProgramPlaces(List<String> jars, Map<String, String> files, List<String> nativeDirectories)
+public record ProgramLocations(List<String> jars, Map<String, String> files, List<String> nativeDirectories)
         implements Serializable {
 
     /** Loads the program's classes as the launcher does. */

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonGenerator;
  *
  * @param redactKeys whether keys are written as hashes
  */
-record OwnLines(boolean redactKeys) {
+record ExtensionLines(boolean redactKeys) {
 
     private static final String NAMES = "io.evenkeel.event.";
     private static final int MAX_KEY_CHARS = 200;

@@ -15,11 +15,11 @@ import org.objectweb.asm.Type;
  * @param record the internal name of the record class
  * @param read the components that are read
  */
-public record SomeComponents(String record, BitSet read)
+public record PrunedComponents(String record, BitSet read)
         implements SerializableFunction<Object, Object>, ComponentSelection {
 
     /** Copies the set. */
-    public SomeComponents {
+    public PrunedComponents {
         read = (BitSet) read.clone();
     }
 
@@ -51,7 +51,7 @@ public record SomeComponents(String record, BitSet read)
                 columns[i].fill(columns[i].dictionary().addObject(value));
             }
         });
-        return loops.maker(read).make(columns, 0);
+        return loops.assembler(read).make(columns, 0);
     }
 
     @Override
@@ -60,7 +60,7 @@ public record SomeComponents(String record, BitSet read)
     }
 
     /** Returns whether it reads all that another one reads. */
-    public boolean covers(SomeComponents other) {
+    public boolean covers(PrunedComponents other) {
         BitSet missing = other.read();
         missing.andNot(read);
         return record.equals(other.record) && missing.isEmpty();

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.event;
 
 /** The accumulators in which readers count the unreadable rows that they skipped. Stateless. */
-public final class LeftOutRows {
+public final class SkippedRowCounters {
 
     /** The name of each of them, shown to users and used for the totals of a run. */
     public static final String NAME = "rows left out";
 
-    private LeftOutRows() {}
+    private SkippedRowCounters() {}
 }
