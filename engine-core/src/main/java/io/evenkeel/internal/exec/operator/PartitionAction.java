@@ -25,7 +25,7 @@ public interface PartitionAction<T, R> extends Serializable {
 
     /** Returns why the {@link #sight} is {@code NUMBERS}, for reports of skew that remains. */
     default String whyPartitionsMatter() {
-        return "the action sees the numbers of partitions";
+        return "the action depends on the partition indexes";
     }
 
     /** Returns the functions through which it reads rows; null if it may read all columns. */
