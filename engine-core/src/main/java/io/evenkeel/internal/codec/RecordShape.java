@@ -36,6 +36,9 @@ public record RecordShape(
         boolean hasGeneratedEquals,
         boolean hasPlainConstructor) {
 
+    /** The method handle of a constructor takes one parameter less than the JVM allows a constructor. */
+    private static final int MAX_PARAMETER_SLOTS = 253;
+
     /** Cached per class, so that a shape is unloaded with its class. */
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
         @Override
@@ -65,7 +68,7 @@ public record RecordShape(
     /**
      * Returns the shape of a record class.
      *
-     * @throws EngineException if the class's module does not let it be read
+     * @throws EngineException if the class's module does not let it be read, or it has too many components
      */
     public static RecordShape of(Class<?> type) {
         return SHAPES.get(type);
@@ -76,7 +79,7 @@ public record RecordShape(
         try {
             return type.isRecord() && of(type).hasPlainConstructor();
         } catch (EngineException e) {
-            return false; // its module is not open
+            return false; // it cannot be read
         }
     }
 
@@ -121,6 +124,7 @@ public record RecordShape(
             Class<?>[] types = Arrays.stream(type.getRecordComponents())
                     .map(RecordComponent::getType)
                     .toArray(Class<?>[]::new);
+            requireFewParameters(type, types);
             MethodHandle constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types));
             GeneratedMembers compilers = GeneratedMembers.of(type);
             return new RecordShape(
@@ -134,6 +138,18 @@ public record RecordShape(
                     ErrorCode.VALUE_NOT_SERIALIZABLE,
                     "record " + type.getName() + " can't be read: its module has to open the package to the engine",
                     e);
+        }
+    }
+
+    private static void requireFewParameters(Class<?> type, Class<?>[] parameters) {
+        int slots = Arrays.stream(parameters)
+                .mapToInt(parameter -> parameter == long.class || parameter == double.class ? 2 : 1)
+                .sum();
+        if (slots > MAX_PARAMETER_SLOTS) {
+            throw new EngineException(
+                    ErrorCode.VALUE_NOT_SERIALIZABLE,
+                    "record " + type.getName() + " has " + slots + " components, counting each long and double twice;"
+                            + " the limit is " + MAX_PARAMETER_SLOTS + ". Move some into a nested record");
         }
     }
 
