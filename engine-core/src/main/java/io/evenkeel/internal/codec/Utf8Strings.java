@@ -52,7 +52,22 @@ public final class Utf8Strings {
 
     /** Returns whether a range is valid UTF-8, which excludes unpaired surrogates. */
     public static boolean isValid(byte[] bytes, int start, int end) {
-        return skipValid(bytes, start, end) == end;
+        int state = Utf8Automaton.START;
+        int at = start;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            long word = (long) WORD.get(bytes, at);
+            if ((word & HIGH_BITS) != 0 || state != Utf8Automaton.START) {
+                state = Utf8Automaton.afterWord(state, word);
+            }
+        }
+        if (at <= bytes.length - Long.BYTES) { // the zeros after the end are valid only between characters
+            state = Utf8Automaton.afterWord(state, (long) WORD.get(bytes, at) & ~(-1L << (Byte.SIZE * (end - at))));
+        } else {
+            for (; at < end; at++) {
+                state = Utf8Automaton.afterByte(state, bytes[at]);
+            }
+        }
+        return state == Utf8Automaton.START;
     }
 
     /** Returns the offset of the first byte that starts no valid sequence, or the end. */
@@ -69,28 +84,14 @@ public final class Utf8Strings {
         return end;
     }
 
-    /** Returns the length of the valid sequence at an offset (Unicode 15, table 3-7), or 0 if there is none. */
+    /** Returns the length of the valid sequence at an offset, or 0 if there is none. */
     public static int sequenceLength(byte[] bytes, int at, int end) {
-        int first = bytes[at] & 0xFF;
-        if (first < 0x80) {
-            return 1;
+        int length = lengthOf(bytes[at] & 0xFF);
+        int state = Utf8Automaton.START;
+        for (int i = at; i < Math.min(end, at + length); i++) {
+            state = Utf8Automaton.afterByte(state, bytes[i]);
         }
-        int length = lengthOf(first);
-        if (first < 0xC2 || first > 0xF4 || end - at < length) {
-            return 0;
-        }
-        int second = bytes[at + 1] & 0xFF;
-        int low = first == 0xE0 ? 0xA0 : first == 0xF0 ? 0x90 : 0x80;
-        int high = first == 0xED ? 0x9F : first == 0xF4 ? 0x8F : 0xBF;
-        if (second < low || second > high) {
-            return 0;
-        }
-        for (int i = at + 2; i < at + length; i++) {
-            if ((bytes[i] & 0xC0) != 0x80) {
-                return 0;
-            }
-        }
-        return length;
+        return state == Utf8Automaton.START ? length : 0;
     }
 
     private static int lengthOf(int firstByte) {
@@ -194,14 +195,16 @@ public final class Utf8Strings {
             int point = bytes[at++];
             if (point >= 0) {
                 chars[count++] = (char) point;
-                continue;
+            } else if (point < (byte) 0xE0) {
+                chars[count++] = (char) ((point & 0x1F) << 6 | (bytes[at++] & 0x3F));
+            } else {
+                int rest = (bytes[at] & 0x3F) << 6 | (bytes[at + 1] & 0x3F);
+                at += 2;
+                point = point < (byte) 0xF0
+                        ? (point & 0x0F) << 12 | rest
+                        : (point & 0x07) << 18 | rest << 6 | (bytes[at++] & 0x3F);
+                count += Character.toChars(point, chars, count);
             }
-            int following = lengthOf(point & 0xFF) - 1;
-            point &= 0x3F >> following;
-            for (; following > 0; following--) {
-                point = (point << 6) | (bytes[at++] & 0x3F);
-            }
-            count += Character.toChars(point, chars, count);
         }
         return new String(chars, 0, count);
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * nullable  0 for null, or 2 if nulls come last; otherwise 1 and the value
  * number    8 bytes for each word, big-endian, with the sign flipped; also dates, times, UUIDs and enums
- * string    c + 1 for each char below 0xFE, otherwise 0xFF and two bytes; then 0
+ * string    b + 1 for each byte of its UTF-8, in which each half of a surrogate pair takes three bytes; then 0
  * decimal   0x80 for zero; otherwise 0xC0 plus the exponent (8 more bytes if that is large), n + 1 for each pair of
  *           digits, then 0; all inverted if negative. So a 64-bit prefix holds at least 12 digits.
  * record    its components
@@ -37,8 +37,6 @@ final class KeyNormalizer {
     private interface Writer {
         void write(Batch keys, int row, ByteWriter out);
     }
-
-    private static final int WIDE_CHAR = 0xFF;
 
     private static final int ZERO = 0x80;
     private static final int NO_EXPONENT = 0xC0;
@@ -170,7 +168,8 @@ final class KeyNormalizer {
         int id = (int) column.get(row);
         int from = strings.start(id);
         int length = strings.length(id);
-        if (!Utf8Strings.isAscii(strings.array(), from, from + length)) {
+        if (!Utf8Strings.isAscii(strings.array(), from, from + length)
+                && hasSurrogatePairs(strings.array(), from, from + length)) {
             writeChars((String) Objects.requireNonNull(strings.decode(id)), out);
             return;
         }
@@ -185,17 +184,22 @@ final class KeyNormalizer {
         }
     }
 
-    private static void writeChars(String text, ByteWriter out) {
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            if (next + 1 < WIDE_CHAR) {
-                out.writeByte(next + 1);
-            } else {
-                out.writeByte(WIDE_CHAR);
-                out.writeByte(next >>> Byte.SIZE);
-                out.writeByte(next);
-            }
+    /** Returns whether a range of UTF-8 has a sequence of four bytes, which begins with four set bits. */
+    private static boolean hasSurrogatePairs(byte[] bytes, int from, int end) {
+        int carries = 0;
+        for (int at = from; at < end; at++) {
+            carries |= (bytes[at] & 0xFF) + 0x10;
         }
+        return carries > 0xFF;
+    }
+
+    /** Encodes each char on its own, because strings are ordered by their chars and not by their code points. */
+    private static void writeChars(String text, ByteWriter out) {
+        int start = out.position();
+        for (int i = 0; i < text.length(); i++) {
+            Utf8Strings.encodeCodePoints(text.substring(i, i + 1), out);
+        }
+        increment(out.array(), start, out.array(), start, out.position() - start);
         out.writeByte(0);
     }
 

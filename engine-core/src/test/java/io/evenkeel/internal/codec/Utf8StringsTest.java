@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,29 @@ class Utf8StringsTest {
     void aLongStringIsEncodedInPiecesThatSplitNoSurrogatePair() {
         for (int before = 1_020; before < 1_028; before++) {
             check("\u20ac".repeat(before) + "\ud83d\ude00".repeat(600) + "\u00e9");
+        }
+    }
+
+    @Test
+    void bytesAreValidIfTheJdkDecodesThem() {
+        int[] edges = {
+            0, 0x7F, 0x80, 0x8F, 0x90, 0x9F, 0xA0, 0xBF, 0xC1, 0xC2, 0xDF, 0xE0, 0xE1, 0xED, 0xEF, 0xF0, 0xF3, 0xF4,
+            0xF5
+        };
+        int length = 4;
+        for (int number = 0; number < Math.pow(edges.length, length); number++) {
+            int start = number % 11;
+            byte[] bytes = new byte[start + length + number % 13];
+            Arrays.fill(bytes, start + length, bytes.length, (byte) 0x80);
+            for (int i = 0, rest = number; i < length; i++, rest /= edges.length) {
+                bytes[start + i] = (byte) edges[rest % edges.length];
+            }
+            int end = start + length;
+            boolean isValid = new String(bytes, 0, end, StandardCharsets.UTF_8).indexOf('\uFFFD') < 0;
+            if (Utf8Strings.isValid(bytes, 0, end) != isValid
+                    || (Utf8Strings.skipValid(bytes, 0, end) == end) != isValid) {
+                fail("%s up to %d", Arrays.toString(bytes), end);
+            }
         }
     }
 
