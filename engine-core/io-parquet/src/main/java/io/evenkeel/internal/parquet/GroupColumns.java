@@ -367,7 +367,10 @@ final class GroupColumns implements Closeable {
     }
 
     private void added(RowSpan span) {
-        into.added(span.size());
+        int count = into.added(span.size());
+        if (count < span.size()) {
+            span.fail(count, new BadValueException("", into.rejection().reason()));
+        }
         lastAdded = span;
         noteFailure(span);
     }

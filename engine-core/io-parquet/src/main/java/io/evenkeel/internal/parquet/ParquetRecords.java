@@ -31,16 +31,13 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
     private final RowShape<R> shape;
     private final TaskContext context;
     private Iterator<RowGroups> parts;
-    private @Nullable RowCursor rows;
+    private @Nullable RowGroupRows rows;
 
     /** The reader of the current part, if it is vectorized. */
     private @Nullable GroupColumns columns;
 
     /** The column batches, or null if all rows are read one at a time. */
     private final @Nullable BatchedRows batches;
-
-    /** The batch of {@link ConstructedRows}; null if the rows have column batches, or are no records. */
-    private final @Nullable ScanBatch values;
 
     /** The position of each row in the batch, if a predicate leaves gaps between them; otherwise null. */
     private final long @Nullable [] places;
@@ -70,13 +67,11 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
         this.context = context;
         this.batches = isVectorized(shape) && shape.unfiltered() instanceof RowShape.OfRecords<R> records
                 ? ScanBatch.of(records.rows())
+                        .or(() -> ScanBatch.constructing(records.rows()))
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
                 : null;
         this.places = hasPlaces && batches != null && shape instanceof FilteredShape ? new long[Batch.MAX_ROWS] : null;
-        this.values = batches == null && shape.unfiltered() instanceof RowShape.OfRecords<R> records
-                ? ScanBatch.ofValues(records.rows(), context).orElse(null)
-                : null;
     }
 
     @Override
@@ -195,13 +190,13 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
     @SuppressWarnings("unchecked") // the rows have the shape that was asked for
     private @Nullable R next(boolean goesOn) throws IOException {
         while (rows != null || (goesOn && parts.hasNext())) {
-            RowCursor current = rows;
+            RowGroupRows current = rows;
             if (current == null) {
                 context.checkCancelled();
                 RowGroups part = parts.next();
                 before += rowsOfPart;
                 rowsOfPart = part.rows();
-                current = open(part);
+                current = RowGroupRows.open(part, part.shapeOr(shape));
                 rows = current;
             }
             Object row = advanced(current);
@@ -226,13 +221,7 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
         return !(shape instanceof FilteredShape<?> filtered) || filtered.isVectorized();
     }
 
-    private RowCursor open(RowGroups part) {
-        return values == null || !isVectorized(part.shapeOr(shape))
-                ? RowGroupRows.open(part, part.shapeOr(shape))
-                : new ConstructedRows(part, shape, values, context);
-    }
-
-    private static @Nullable Object advanced(RowCursor rows) {
+    private static @Nullable Object advanced(RowGroupRows rows) {
         try {
             return rows.next();
         } catch (OutOfMemoryError e) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.parquet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.Closing;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads adjacent row groups of one file row by row, with the library's record assembly. Confined to one thread; the caller that opens it closes it. */
-final class RowGroupRows implements RowCursor {
+final class RowGroupRows implements Closeable {
 
     private final RowGroups part;
     private final OpenFile file;
@@ -103,8 +104,9 @@ final class RowGroupRows implements RowCursor {
         return Objects.requireNonNull(next());
     }
 
-    @Override
-    public @Nullable Object next() {
+    /** Returns the next row, or null at the end. A filtered or deleted row may come as {@link FilteredShape#LEFT_OUT}. */
+    @Nullable
+    Object next() {
         return next(true);
     }
 
@@ -181,8 +183,8 @@ final class RowGroupRows implements RowCursor {
         }
     }
 
-    @Override
-    public long place() {
+    /** Returns the number of rows of the part up to the last one returned, including filtered and deleted rows. */
+    long place() {
         return place;
     }
 
@@ -191,13 +193,13 @@ final class RowGroupRows implements RowCursor {
         return firstRow + place - 1;
     }
 
-    @Override
-    public long takeBytesRead() {
+    /** Returns the number of bytes read since the last call. */
+    long takeBytesRead() {
         return file.takeBytesRead();
     }
 
-    @Override
-    public String where() {
+    /** Returns the current position, for messages. */
+    String where() {
         return "row group " + group + " of " + part.file().path();
     }
 

@@ -7,7 +7,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputListing;
-import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
@@ -243,7 +242,7 @@ class FlatFilesTest {
     }
 
     @Test
-    void constructedRowsKeepTheirPlacesAmongDeletedOnesAndNameARejectedRow() throws Exception {
+    void constructedRowsSkipDeletedOnesAndNameARejectedRow() throws Exception {
         Path file = GroupFile.write(
                 directory.resolve("checked.parquet"),
                 MessageTypeParser.parseMessageType("message row { required int32 id; }"),
@@ -257,15 +256,17 @@ class FlatFilesTest {
         RowShape.OfRecords<Checked> shape = new RowShape.OfRecords<>(Checked.class);
 
         RecordedTask task = new RecordedTask(0, 0);
+        List<Checked> read = new ArrayList<>();
 
-        try (RowCursor rows = new ConstructedRows(
-                part, shape, ScanBatch.ofValues(shape.rows(), task).orElseThrow(), task)) {
-            for (int id = 1_001; id < 2_345; id = deleted.nextClearBit(id + 1)) {
-                assertThat(rows.next()).isEqualTo(new Checked(id));
-                assertThat(rows.place()).isEqualTo(id - 999);
-            }
-            assertThatThrownBy(rows::next).hasMessageContainingAll(file.toString(), "row 2345", "a reserved id");
+        try (ParquetRecords<Checked> rows = new ParquetRecords<>(shape, List.of(part), task)) {
+            assertThatThrownBy(() -> rows.forEachRemaining(read::add))
+                    .hasMessageContainingAll(file.toString(), "row 2345", "a reserved id");
         }
+        assertThat(read)
+                .isEqualTo(IntStream.range(1_000, 2_345)
+                        .filter(id -> !deleted.get(id))
+                        .mapToObj(Checked::new)
+                        .toList());
     }
 
     @Test

@@ -71,10 +71,12 @@ public final class JsonObjects<R> {
 
     /** Returns the empty batch into which the rows are read; empty if they are read one by one. */
     Optional<ScanBatch> newBatch() {
-        Optional<ScanBatch> batch =
-                reader instanceof RecordReader record && !record.rowClass().checksDecimals()
-                        ? ScanBatch.of(record.rowClass())
-                        : Optional.empty();
+        if (!(reader instanceof RecordReader record) || record.rowClass().checksDecimals()) {
+            return Optional.empty();
+        }
+        RowClass rows = record.rowClass();
+        Optional<ScanBatch> batch = ScanBatch.of(rows)
+                .or(() -> wanted == null && rows.type().isRecord() ? ScanBatch.constructing(rows) : Optional.empty());
         if (batch.isPresent() && wanted != null) {
             wanted.namedComponents().forEach(batch.get()::require);
         }

@@ -30,8 +30,8 @@ final class LineColumns {
     /** Reads lines while they are plain and the batch has room. Returns the number of lines consumed. */
     int read(LinesOfSplit lines) {
         LinesAhead ahead = lines.ahead(Slices.SLACK);
-        int count = FieldColumn.read(fields, ahead, into.size(), found.find(ahead, Math.min(reach, into.room())));
-        into.added(count);
+        int count = into.added(
+                FieldColumn.read(fields, ahead, into.size(), found.find(ahead, Math.min(reach, into.room()))));
         lines.stepOver(count, found.start(count));
         reach = Math.min(MOST_LINES, Math.max(2 * count + 1, reach / 2));
         return count;

@@ -1,11 +1,13 @@
 package io.evenkeel.internal.format.scan;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.memory.ScanMemory;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.VectorWriter;
 import io.evenkeel.operator.TaskContext;
@@ -16,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ public final class ScanBatch {
 
     private final ScanLayout layout;
     private final ScanVectors vectors;
+
+    /** Null unless the vectors hold the values from which it creates the rows. */
+    private final @Nullable RowConstructor constructor;
 
     /** The columns of the components that are read; null for all. */
     private @Nullable BitSet wantedColumns;
@@ -66,6 +70,11 @@ public final class ScanBatch {
     private int size;
 
     private ScanBatch(ScanLayout layout) {
+        this(layout, null);
+    }
+
+    private ScanBatch(ScanLayout layout, @Nullable RowConstructor constructor) {
+        this.constructor = constructor;
         this.layout = layout;
         this.vectors = new ScanVectors(layout);
     }
@@ -80,17 +89,20 @@ public final class ScanBatch {
         return ScanLayout.of(rows).map(ScanBatch::new);
     }
 
-    /** Returns vectors whose rows are arrays with the declared value of each property; empty if there are too many. */
-    public static Optional<ScanBatch> ofValues(RowClass rows, TaskContext context) {
-        Optional<ScanBatch> batch = ScanLayout.ofValues(rows).map(ScanBatch::new);
-        batch.ifPresent(created -> created.accountTo(context));
-        return batch;
+    /**
+     * Returns the vectors for a row class that has no {@link ScanLayout}, whose rows are created as they are {@link #added};
+     * empty if it has too many properties. Such a batch prunes no columns, and takes no {@linkplain #select predicate}.
+     */
+    public static Optional<ScanBatch> constructing(RowClass rows) {
+        return ScanLayout.ofValues(rows).map(layout -> new ScanBatch(layout, new RowConstructor(rows)));
     }
 
     /** Leaves out the components that a sink does not read, from the next batch on. */
     void readFor(ColumnSink sink) {
-        readOnly(ComponentReads.union(sink.componentsRead(loops().reads()), tested));
-        unexamined = sink;
+        if (constructor == null) {
+            readOnly(ComponentReads.union(sink.componentsRead(loops().reads()), tested));
+            unexamined = sink;
+        }
     }
 
     private void readOnly(@Nullable BitSet read) {
@@ -194,12 +206,28 @@ public final class ScanBatch {
         return capacity - size;
     }
 
-    /** Completes rows that were written for all wanted components. Values after them are ignored. */
-    public void added(int rows) {
+    /**
+     * Completes rows that were written for all wanted components. Values after them are ignored.
+     *
+     * @return their number, or that of the rows before the first one with a {@link #rejection}
+     */
+    @CanIgnoreReturnValue
+    public int added(int rows) {
+        int count = constructor == null ? rows : constructor.construct(vectors, size, rows);
+        grow(count);
+        return count;
+    }
+
+    private void grow(int rows) {
         size += rows;
-        if (vectors.batchBytes() >= Batch.MAX_BYTES) {
+        if (Math.max(vectors.batchBytes(), constructor == null ? 0 : constructor.batchBytes()) >= Batch.MAX_BYTES) {
             end();
         }
+    }
+
+    /** Returns why a row could not be created. {@link #added} must have reported one. */
+    public RowCreationException rejection() {
+        return Objects.requireNonNull(Objects.requireNonNull(constructor).rejection());
     }
 
     /** Adds a record, to which no {@linkplain #select predicate} is applied. */
@@ -207,26 +235,31 @@ public final class ScanBatch {
         if (selection != null) {
             selection.exempt(size);
         }
-        vectors.store(row, size);
-        added(1);
+        if (constructor == null) {
+            vectors.store(row, size);
+        } else {
+            constructor.set(size, row);
+        }
+        grow(1);
     }
 
     /** Returns the rows that were added and pass the predicate, which are valid until {@link #clear}. */
     ColumnRows rows() {
+        if (constructor != null) {
+            return constructor.rows(size);
+        }
         int passed = selection == null ? size : selection.select(size);
         ColumnRows all = vectors.rows(size, wantedColumns);
         return selection == null || passed == size ? all : all.only(selection.positions(), passed);
-    }
-
-    /** Returns the function that creates the row at a position. It is valid until {@link #clear}. */
-    public IntFunction<@Nullable Object> byPosition() {
-        return rows().byPosition();
     }
 
     /** Starts the next batch. */
     public void clear() {
         List<VectorWriter> shared = new ArrayList<>();
         vectors.nextBatch(size, shared);
+        if (constructor != null) {
+            constructor.nextBatch(size);
+        }
         dictionaryBytes = 0;
         for (VectorWriter writer : shared) {
             dictionaryBytes += writer.bytes();

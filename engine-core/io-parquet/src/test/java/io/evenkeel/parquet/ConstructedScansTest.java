@@ -1,0 +1,122 @@
+package io.evenkeel.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.file.Condition;
+import io.evenkeel.testing.MemoryDirectory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Scans of records whose constructor changes or rejects values. */
+final class ConstructedScansTest {
+
+    private static final int ROWS = 20_000;
+
+    record Stored(long id, String currency) {
+        static Stored of(long id) {
+            return new Stored(id, id % 3 == 0 ? "eur" : "us" + id % 7);
+        }
+    }
+
+    record Normalized(long id, String currency) {
+        Normalized {
+            currency = currency.toUpperCase(Locale.ROOT);
+        }
+    }
+
+    record Validated(long id, String currency) {
+        Validated {
+            if (id % 1_000 == 777) {
+                throw new IllegalArgumentException("a reserved id");
+            }
+        }
+    }
+
+    @TempDir(factory = MemoryDirectory.class)
+    private Path directory;
+
+    private final AtomicLong vectorized = new AtomicLong();
+
+    private String path() {
+        return directory.resolve("rows").toString();
+    }
+
+    private EngineSession open(FileFormat format) {
+        EngineSession session = EngineSession.builder().master("local[1]").build();
+        format.write(session.range(0, ROWS).coalesce(1).map(Stored::of), Stored.class, path());
+        return session;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void functionsGetTheConstructedRowsInBatchesExceptFromCsv(FileFormat format) {
+        try (EngineSession session = open(format)) {
+            Dataset<Normalized> rows = format.read(session, Normalized.class, path());
+            assertThat(rows.collect())
+                    .isEqualTo(LongStream.range(0, ROWS)
+                            .mapToObj(id -> new Normalized(id, Stored.of(id).currency()))
+                            .toList());
+            assertThat(rows.sample(false, 0.1, 5).map(Normalized::id).collect())
+                    .isEqualTo(format.read(session, Stored.class, path())
+                            .sample(false, 0.1, 5)
+                            .map(Stored::id)
+                            .collect());
+        }
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskRowsCounted task) {
+                    vectorized.addAndGet(task.vectorizedRows());
+                }
+            });
+            assertThat(format.read(session, Normalized.class, path())
+                            .filter(row -> row.currency().equals("EUR"))
+                            .summarize(Aggregators.sumLong(Normalized::id)))
+                    .contains(
+                            LongStream.range(0, ROWS).filter(id -> id % 3 == 0).sum());
+        }
+        assertThat(vectorized.get() > ROWS * 9 / 10).isEqualTo(format != FileFormat.CSV);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRejectedRowFailsTheJobUnlessItIsNotReachedOrSelected(FileFormat format) {
+        try (EngineSession session = open(format)) {
+            Dataset<Validated> rows = format.read(session, Validated.class, path());
+            assertThatThrownBy(rows::count).hasStackTraceContaining("a reserved id");
+            assertThat(rows.take(700)).hasSize(700);
+            assertThat(format.read(
+                                    session,
+                                    Validated.class,
+                                    path(),
+                                    Condition.column("id").atMost(776))
+                            .count())
+                    .isEqualTo(777);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CSV", "JSON"})
+    void rejectedRowsCanBeSkipped(FileFormat format) {
+        try (EngineSession session = open(format)) {
+            Dataset<Validated> rows = format == FileFormat.CSV
+                    ? session.csv(path()).skipBadRows().records(Validated.class)
+                    : session.json(path()).skipBadRows().records(Validated.class);
+            List<Long> expected = LongStream.range(0, ROWS)
+                    .filter(id -> id % 1_000 != 777)
+                    .boxed()
+                    .toList();
+            assertThat(rows.map(Validated::id).collect()).isEqualTo(expected);
+        }
+    }
+}
