@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,40 +93,35 @@ public final class PairColumns {
     }
 
     /**
-     * Returns how many of the spare columns a null takes. The last null takes all. For an earlier one, the names of the parts
-     * up to the next null decide.
+     * Returns how many of the spare columns a null takes. The last of adjacent nulls takes all. With values between two
+     * nulls, one pair does not show where these belong, unless the first null is the key and their names follow it.
      *
-     * @param start the column at which these parts start if it takes none
+     * @param start the column at which the next part starts if it takes none
      */
     private int extraColumns(int index, int start, int spare) {
         List<Part> rest = parts.subList(index + 1, parts.size());
         List<Part> between = rest.stream().takeWhile(part -> !part.isNull()).toList();
         if (spare == 0 || between.size() == rest.size()) {
             return spare;
-        } else if (between.stream().allMatch(part -> part.names().isEmpty())) {
-            return 0;
         }
-        int[] matches = new int[spare + 1];
-        Arrays.setAll(matches, extra -> countMatches(between, start + extra));
-        int best = 0;
-        for (int extra = 1; extra <= spare; extra++) {
-            best = matches[extra] > matches[best] ? extra : best;
+        List<String> names =
+                between.stream().flatMap(part -> part.names().stream()).toList();
+        boolean followsKey = index == 0
+                && pair.key() == null
+                && IntStream.rangeClosed(0, spare).allMatch(extra -> hasNames(start + extra, names) == (extra == 0));
+        if (!names.isEmpty() && !followsKey) {
+            throw misfit("it is unclear which columns belong to the values between two nulls; use toRows() without a"
+                    + " schema, or map the pairs to records");
         }
-        int most = matches[best];
-        if (Arrays.stream(matches).filter(count -> count == most).count() > 1) {
-            throw misfit("the names do not show which columns belong to the values between two nulls");
-        }
-        return best;
+        return 0;
     }
 
-    private int countMatches(List<Part> consecutive, int start) {
-        int matches = 0;
-        int column = start;
-        for (Part part : consecutive) {
-            matches += byName(part, column).isPresent() ? 1 : 0;
-            column += part.names().size();
-        }
-        return matches;
+    /** Returns whether the columns from {@code start} on have these names in this order, or their numbered forms. */
+    private boolean hasNames(int start, List<String> names) {
+        return IntStream.range(0, names.size()).allMatch(i -> {
+            String name = schema.column(start + i).name();
+            return names.get(i).equals(name) || names.get(i).equals(withoutNumber(name));
+        });
     }
 
     /** Returns the values of a part in the order of the columns from {@code start} on. */

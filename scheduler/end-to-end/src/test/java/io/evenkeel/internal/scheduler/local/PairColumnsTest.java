@@ -73,15 +73,18 @@ class PairColumnsTest extends SchemaRowsFixture {
     }
 
     @Test
-    void namesPlaceThePartsBetweenTwoNulls() {
+    void aSideBetweenTwoNullsIsNotPlacedByGuessing() {
         Pair<?, ?> pair = Pair.of(null, Pair.of(new Trip("A", "B"), null));
-        assertThat(converted(pair, "a", "b", "from", "to", "c", "d"))
-                .isEqualTo("{a=null, b=null, from=A, to=B, c=null, d=null}");
+        assertThat(converted(pair, "key", "from", "to", "from_2", "price"))
+                .isEqualTo("{key=null, from=A, to=B, from_2=null, price=null}");
         assertThat(converted(pair, "a", "b", "c", "d")).isEqualTo("{a=null, b=A, c=B, d=null}");
-        assertThat(converted(Pair.of(null, Pair.of("v", null)), "key", "key_2", "c", "d"))
-                .isEqualTo("{key=null, key_2=v, c=null, d=null}");
         assertThat(converted(Pair.of(null, null), "a", "b", "c")).isEqualTo("{a=null, b=null, c=null}");
-        assertThatThrownBy(() -> converted(pair, "a", "b", "c", "d", "e")).hasMessageContaining("between two nulls");
+        for (String[] names : List.of(
+                new String[] {"a", "b", "c", "d", "e"},
+                new String[] {"key", "origin", "to", "from", "price"},
+                new String[] {"key", "origin", "end", "from", "to", "price"})) {
+            assertThatThrownBy(() -> converted(pair, names)).hasMessageContaining("between two nulls");
+        }
     }
 
     @Test
