@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +105,18 @@ class ScanPruningTest {
         read(session -> assertThat(scan(session).zipWithUniqueId().collect())
                 .hasSize(ROWS)
                 .noneMatch(row -> row.key().noise() == 0));
+    }
+
+    @Test
+    void theGroupFunctionOfMapValuesIsAnalysedAlthoughItIsImpure() {
+        assertPruned(rows -> assertThat(rows.keyBy(Wide::digit)
+                        .groupByKey()
+                        .mapValues(group -> StreamSupport.stream(group.spliterator(), false)
+                                .mapToLong(Wide::digit)
+                                .sum())
+                        .values()
+                        .reduce(Long::sum))
+                .contains(SUM));
     }
 
     @Test

@@ -89,11 +89,9 @@ final class Calls {
         Value receiver = arguments.get(0);
         findings.dereference(receiver);
         if (receiver instanceof Choice choice) {
-            return values.each(choice, alternative -> {
-                List<Value> narrowed = new ArrayList<>(arguments);
-                narrowed.set(0, alternative);
-                return virtual(resolved, narrowed);
-            });
+            return values.each(choice, alternative -> virtual(resolved, withReceiver(alternative, arguments)));
+        } else if (receiver instanceof Captured function && function.object() instanceof FunctionUse<?, ?> use) {
+            return virtual(resolved, withReceiver(new Captured(use.function()), arguments)); // as in tasks
         } else if (receiver == Special.NULL) {
             return values.compute(resolved.getReturnType()); // throws before it reads anything
         } else if (receiver instanceof Closure closure && closure.method().equals(MethodResolver.signature(resolved))) {
@@ -124,6 +122,12 @@ final class Calls {
             }
         }
         return direct(target, arguments);
+    }
+
+    private static List<Value> withReceiver(Value receiver, List<Value> arguments) {
+        List<Value> replaced = new ArrayList<>(arguments);
+        replaced.set(0, receiver);
+        return replaced;
     }
 
     private @Nullable Value modelled(Method method, List<Value> arguments) {
