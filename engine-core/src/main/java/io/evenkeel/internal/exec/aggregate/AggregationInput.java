@@ -110,7 +110,8 @@ class AggregationInput implements ColumnSink {
             keyType = keys.rowType();
             keyKind = KeyKind.of(keyType);
         }
-        buffers = hasPrimitiveInputs && !GroupByHash.prefersObject(keyKind, key, aggregation.groups());
+        int groups = aggregation.passesThrough() ? Integer.MAX_VALUE : aggregation.groups();
+        buffers = hasPrimitiveInputs && !GroupByHash.prefersObject(keyKind, key, groups);
         if (buffers) {
             keys.add(key);
             buffer(value);
