@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.Redistribution;
@@ -45,7 +46,9 @@ public record GroupSplit(
                     .toList();
         }
         RowOrder ofValues = new RowOrder(SameValue.function(), order);
-        return new OrderRanges(ofValues, OrderRanges.Peers.TOGETHER).followedBy(new Sorting(ofValues));
+        // Every task holds all sampled sort keys, so these are not whole rows if there is a field.
+        RowOrder ofRanges = field == null ? ofValues : new RowOrder(field, KeyOrder.ASCENDING);
+        return new OrderRanges(ofRanges, OrderRanges.Peers.TOGETHER).followedBy(new Sorting(ofValues));
     }
 
     @Override
