@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.strategy;
 
+import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.operator.FilterOperator;
@@ -13,18 +14,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Drops the rows with some keys, and counts them. Immutable. */
-record DropOperator<K, V>(ArrayList<Object> keys, LongAccumulator dropped) implements Operator<Pair<K, V>, Pair<K, V>> {
+/** Drops the rows with some keys, and counts them. The keys are encoded, since they need not be serializable. Immutable. */
+record DropOperator<K, V>(EncodedRows keys, LongAccumulator dropped) implements Operator<Pair<K, V>, Pair<K, V>> {
 
     @Override
     public String name() {
-        return "drop " + keys.size() + (keys.size() == 1 ? " key" : " keys");
+        return "drop " + keys.rows() + (keys.rows() == 1 ? " key" : " keys");
     }
 
     @Override
     public Records<Pair<K, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
         Map<Long, List<Object>> byHash = new HashMap<>();
-        for (Object key : keys) {
+        for (Object key : keys.decode(context.codecs())) {
             byHash.computeIfAbsent(StructuralHash.hash(key), hash -> new ArrayList<>())
                     .add(key);
         }

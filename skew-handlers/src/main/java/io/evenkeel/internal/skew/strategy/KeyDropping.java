@@ -4,6 +4,9 @@ import io.evenkeel.dataset.KeptRows;
 import io.evenkeel.dataset.KeyShare;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.SkewStep;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.shuffle.sketch.KeySample;
@@ -25,11 +28,16 @@ final class KeyDropping {
             return new KeptRows<>(rows, texts, dropped);
         }
         LoggerFactory.getLogger(KeyDropping.class).info("{} drops the rows of {}", rewriting.callSite(), texts);
-        return new KeptRows<>(rewriting.pipe(rows, new DropOperator<>(new ArrayList<>(keys), dropped)), texts, dropped);
+        return new KeptRows<>(
+                rewriting.pipe(rows, new DropOperator<>(EncodedRows.encode(keys, rewriting.codecs()), dropped)),
+                texts,
+                dropped);
     }
 
     /**
-     * Returns the keys with most rows, by a sample; keys that are too long to be stored in a sample are not among them.
+     * Returns the keys with most rows, by a sample.
+     *
+     * @throws EngineException if one of them is too long to be stored in a sample
      */
     @SuppressWarnings("NullAway") // the null key is a key
     static <K> List<Object> hottest(SkewRewriting rewriting, KeyedDataset<K, ?> rows, SkewStep.DropHottest step) {
@@ -41,9 +49,16 @@ final class KeyDropping {
             if (share.hash() == StructuralHash.hash(null)) {
                 keys.add(null);
             } else {
-                share.key().ifPresent(keys::add);
+                keys.add(share.key().orElseThrow(() -> tooLong(rewriting, share)));
             }
         }
         return keys;
+    }
+
+    private static EngineException tooLong(SkewRewriting rewriting, KeyShare<?> share) {
+        return new EngineException(
+                ErrorCode.INVALID_ARGUMENT,
+                rewriting.callSite() + " cannot drop the hot key " + share.text() + ", because it is longer than "
+                        + KeySample.MAX_KEY_BYTES + " bytes; pass it to dropKeys, or filter it out");
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.skew;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.evenkeel.config.ByteSize;
@@ -254,6 +255,20 @@ final class StrategiesTest {
                         .filter(row -> "hot".equals(row.key()))
                         .count())
                 .isZero();
+    }
+
+    @Test
+    void droppedKeysNeedNotBeSerializable() {
+        var rows = cluster.session().range(0, 100).keyBy(n -> Pair.of("k", Math.min(n, 30)));
+        assertThat(rows.dropKeys(List.of(Pair.of("k", 0L))).rows().count()).isEqualTo(99);
+        assertThat(rows.dropHottestKeys(1, 1.0).rows().count()).isEqualTo(30);
+    }
+
+    @Test
+    void aHottestKeyThatIsTooLongIsNotReplacedByAColderOne() {
+        var rows = cluster.session().range(0, 100).keyBy(n -> n < 70 ? "x".repeat(3_000) : "good");
+        assertThatThrownBy(() -> rows.dropHottestKeys(1, 1.0)).hasMessageContaining("longer than 2048 bytes");
+        assertThat(rows.dropKeys(List.of("x".repeat(3_000))).rows().count()).isEqualTo(30);
     }
 
     @Test
