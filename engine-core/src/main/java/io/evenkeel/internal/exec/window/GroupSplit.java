@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.GroupRecords;
 import io.evenkeel.internal.exec.group.KeyGroups;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.vector.Batch;
@@ -46,8 +47,11 @@ public record GroupSplit(
                     .toList();
         }
         RowOrder ofValues = new RowOrder(SameValue.function(), order);
-        // Every task holds all sampled sort keys, so these are not whole rows if there is a field.
-        RowOrder ofRanges = field == null ? ofValues : new RowOrder(field, KeyOrder.ASCENDING);
+        // Every task holds all sampled sort keys, so these are not whole rows if a simple field will do.
+        RowOrder ofRanges =
+                field != null && FieldType.isScalar(FieldType.of(field).type())
+                        ? new RowOrder(new NullIfFailing(field), KeyOrder.ASCENDING)
+                        : ofValues;
         return new OrderRanges(ofRanges, OrderRanges.Peers.TOGETHER).followedBy(new Sorting(ofValues));
     }
 
@@ -85,6 +89,20 @@ public record GroupSplit(
     /** Opens the group of inputs that have a single key, and have not passed the rounds. */
     public Records<Object> ofOneKey(ReduceInputs inputs) {
         return new StreamedGroup(inputs, this);
+    }
+
+    /** A field that fails is an error only if its group has another row, and then the sort reports it. */
+    private record NullIfFailing(SerializableFunction<Object, Object> field)
+            implements SerializableFunction<Object, Object> {
+        @Override
+        @SuppressWarnings("NullAway") // sort keys may be null
+        public Object apply(Object row) {
+            try {
+                return field.apply(row);
+            } catch (Exception e) {
+                return null;
+            }
+        }
     }
 
     /** Reads one side, with the key type that covers all of them. */

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -220,6 +221,32 @@ final class HotWindowsTest {
                 .hasSize(keys)
                 .allSatisfy(group -> assertThat(group.value())
                         .containsExactly(idsOf(others, group.key()), idsOf(items, group.key())));
+    }
+
+    /** Cannot be encoded, because its constructor changes the component. */
+    record Negated(long value) implements Comparable<Negated> {
+        Negated {
+            value = -value;
+        }
+
+        @Override
+        public int compareTo(Negated other) {
+            return Long.compare(value, other.value);
+        }
+    }
+
+    @Test
+    void theSortFieldOfHotGroupsNeedNotBeEncodableOrDefinedForSingleRows() {
+        KeyedDataset<Long, Long> keyed = session.range(0, ROWS).keyBy(row -> row % 5 == 0 ? row + 1 : 0);
+        SerializableFunction<Long, Negated> negated = Negated::new;
+        SerializableFunction<Long, Long> partial = row -> -row * (row % 5) / (row % 5);
+        long last = LongStream.range(0, ROWS).filter(row -> row % 5 != 0).max().orElseThrow();
+        for (KeyedDataset<Long, Iterable<Long>> groups :
+                List.of(keyed.sortedGroups(negated), keyed.sortedGroups(partial))) {
+            assertThat(collect(groups.mapValues(rows -> rows.iterator().next()), "hot groups"))
+                    .hasSize((ROWS + 4) / 5 + 1)
+                    .contains(Pair.of(0L, last));
+        }
     }
 
     @Test
