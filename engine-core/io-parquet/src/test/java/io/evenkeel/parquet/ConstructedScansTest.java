@@ -43,6 +43,12 @@ final class ConstructedScansTest {
         }
     }
 
+    record Inflated(long id, String currency) {
+        Inflated {
+            currency = String.valueOf(currency.charAt(0)).repeat(20_000);
+        }
+    }
+
     @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
@@ -74,11 +80,7 @@ final class ConstructedScansTest {
                             .collect());
         }
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
-            session.addListener(event -> {
-                if (event instanceof EngineEvent.TaskRowsCounted task) {
-                    vectorized.addAndGet(task.vectorizedRows());
-                }
-            });
+            session.addListener(this::count);
             assertThat(format.read(session, Normalized.class, path())
                             .filter(row -> row.currency().equals("EUR"))
                             .summarize(Aggregators.sumLong(Normalized::id)))
@@ -102,6 +104,33 @@ final class ConstructedScansTest {
                                     Condition.column("id").atMost(776))
                             .count())
                     .isEqualTo(777);
+        }
+    }
+
+    /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
+    @ParameterizedTest
+    @EnumSource
+    void rowsThatTheirConstructorInflatesComeInSmallPieces(FileFormat format) {
+        try (EngineSession session = open(format)) {
+            session.addListener(this::count);
+            assertThat(format.read(session, Inflated.class, path()).summarize(Aggregators.sumLong(Inflated::id)))
+                    .contains(LongStream.range(0, ROWS).sum());
+            Condition where = Condition.column("id").atLeast(1_234);
+            assertThat(format.read(session, Inflated.class, path(), where)
+                            .sample(false, 0.1, 5)
+                            .map(Inflated::id)
+                            .collect())
+                    .isEqualTo(format.read(session, Normalized.class, path(), where)
+                            .sample(false, 0.1, 5)
+                            .map(Normalized::id)
+                            .collect());
+        }
+        assertThat(vectorized.get()).isZero();
+    }
+
+    private void count(EngineEvent event) {
+        if (event instanceof EngineEvent.TaskRowsCounted task) {
+            vectorized.addAndGet(task.vectorizedRows());
         }
     }
 

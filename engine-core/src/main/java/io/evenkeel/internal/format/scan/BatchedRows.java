@@ -79,10 +79,10 @@ public final class BatchedRows {
         return isDeclared;
     }
 
-    /** Removes the rows that were read and not delivered, so that the reader can detach those after them. */
+    /** Removes rows that were read and not delivered. Once there are none, the reader can detach those after them. */
     public List<Object> takeUndelivered() throws Exception {
         List<Object> rows = new ArrayList<>();
-        deliver(rows::add);
+        deliverPiece(rows::add);
         return rows;
     }
 
@@ -93,7 +93,7 @@ public final class BatchedRows {
 
     /** Returns the position in its batch of the row that a sink is given, if that takes no batches. */
     public int position() {
-        return next - 1;
+        return open.firstPosition() + next - 1;
     }
 
     /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that rejects batches. */
@@ -118,6 +118,14 @@ public final class BatchedRows {
 
     /** Delivers all rows that were read. Returns false if the sink wants no more. */
     private boolean deliver(Sink<? super Object> sink) throws Exception {
+        boolean wantsMore = deliverPiece(sink);
+        while (wantsMore && open.size() > 0) {
+            wantsMore = deliverPiece(sink);
+        }
+        return wantsMore;
+    }
+
+    private boolean deliverPiece(Sink<? super Object> sink) throws Exception {
         ColumnSink columns = sink instanceof ColumnSink known ? known : null;
         if (!deliverBatch(sink, null)) {
             return false;
@@ -130,7 +138,7 @@ public final class BatchedRows {
             }
         }
         Exception met = failure;
-        if (met != null) {
+        if (met != null && open.size() == 0) {
             failure = null;
             throw met;
         }

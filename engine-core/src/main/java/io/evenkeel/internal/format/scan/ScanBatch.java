@@ -220,7 +220,7 @@ public final class ScanBatch {
 
     private void grow(int rows) {
         size += rows;
-        if (Math.max(vectors.batchBytes(), constructor == null ? 0 : constructor.batchBytes()) >= Batch.MAX_BYTES) {
+        if (vectors.batchBytes() >= Batch.MAX_BYTES || (constructor != null && constructor.isFull())) {
             end();
         }
     }
@@ -238,7 +238,7 @@ public final class ScanBatch {
         if (constructor == null) {
             vectors.store(row, size);
         } else {
-            constructor.set(size, row);
+            constructor.add(row);
         }
         grow(1);
     }
@@ -246,20 +246,25 @@ public final class ScanBatch {
     /** Returns the rows that were added and pass the predicate, which are valid until {@link #clear}. */
     ColumnRows rows() {
         if (constructor != null) {
-            return constructor.rows(size);
+            return constructor.rows();
         }
         int passed = selection == null ? size : selection.select(size);
         ColumnRows all = vectors.rows(size, wantedColumns);
         return selection == null || passed == size ? all : all.only(selection.positions(), passed);
     }
 
-    /** Starts the next batch. */
+    /** Returns the position in the batch of the first of the {@link #rows}. */
+    int firstPosition() {
+        return constructor == null ? 0 : constructor.start();
+    }
+
+    /** Starts the next batch, unless this one has more constructed {@link #rows} than fit into one piece. */
     public void clear() {
+        if (constructor != null && constructor.nextPiece(vectors, size)) {
+            return;
+        }
         List<VectorWriter> shared = new ArrayList<>();
         vectors.nextBatch(size, shared);
-        if (constructor != null) {
-            constructor.nextBatch(size);
-        }
         dictionaryBytes = 0;
         for (VectorWriter writer : shared) {
             dictionaryBytes += writer.bytes();
