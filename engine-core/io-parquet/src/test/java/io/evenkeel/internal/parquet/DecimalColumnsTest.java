@@ -77,6 +77,7 @@ class DecimalColumnsTest {
                 .distinct()
                 .sortBy(Sale::amount);
         assertThat(written(moved, Sale.class)).containsExactly("DECIMAL(12,2)", "DECIMAL(5,4)");
+        assertThat(written(sales.sample(true, 2, 1), Sale.class)).containsExactly("DECIMAL(12,2)", "DECIMAL(5,4)");
         assertThat(written(
                         ParquetFiles.read(session, path("in"))
                                 .where(column("id").equalTo(1))

@@ -120,6 +120,33 @@ final class PassedOnStringsTest {
     }
 
     @Test
+    void columnsAreComputedOnlyOnceForASinkThatDeclinesThem() throws Exception {
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        for (Account account : accounts(1)) {
+            builder.add(account);
+        }
+        List<Boolean> wereComputed = new ArrayList<>();
+        ColumnSink declining = new ColumnSink() {
+            @Override
+            public boolean accept(Object row) {
+                return true;
+            }
+
+            @Override
+            public int acceptAll(ColumnRows batch) {
+                wereComputed.add(!batch.isMapped());
+                return 0;
+            }
+        };
+        SerializableFunction<Account, Long> doubled = account -> 2 * account.id();
+        ColumnSink sink = new StepSink.Mapping(doubled, declining);
+        ColumnRows rows = new CachedBatch.Reader().open(builder.finish().get(0));
+        rows.offer(0, sink);
+        rows.offer(0, sink);
+        assertThat(wereComputed).containsExactly(true, false);
+    }
+
+    @Test
     void aChoiceThatMayBeNullIsCalledForEachRow() throws Exception {
         assertThat(check(accounts(1), account -> Pair.of(1, account.id() % 5 == 0 ? null : swapped(account))))
                 .isZero();
