@@ -1,5 +1,9 @@
 package io.evenkeel.perf.workload;
 
+import java.util.jar.Manifest;
+import java.util.jar.JarInputStream;
+import java.util.jar.Attributes;
+import java.util.Arrays;
 import io.evenkeel.examples.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,15 +42,34 @@ final class ClassArchive {
      */
     ClassArchive(Path directory, List<String> command) throws IOException {
         this.command = command;
-        long changed = 0;
-        for (String jar : command.get(command.size() - 2).split(System.getProperty("path.separator"))) {
-            if (Files.exists(Path.of(jar))) {
-                changed = Math.max(
-                        changed, Files.getLastModifiedTime(Path.of(jar)).toMillis());
+        List<Long> changed = new ArrayList<>();
+        for (String entry : command.get(command.size() - 2).split(System.getProperty("path.separator"))) {
+            for (Path jar : withReferencedJars(Path.of(entry))) {
+                changed.add(Files.exists(jar) ? Files.getLastModifiedTime(jar).toMillis() : 0);
             }
         }
         this.file = directory.resolve(
                 "classes-" + Integer.toHexString(Objects.hash(command, changed)) + (IS_CACHE ? ".aot" : ".jsa"));
+    }
+
+    /** Returns a class path entry and the jars in its manifest. The JVM silently ignores an archive if any of them changed. */
+    private static List<Path> withReferencedJars(Path entry) throws IOException {
+        List<Path> all = new ArrayList<>(List.of(entry));
+        if (Files.isRegularFile(entry)) {
+            try (JarInputStream jar = new JarInputStream(Files.newInputStream(entry))) {
+                Manifest manifest = jar.getManifest();
+                String referenced = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+                if (referenced != null) {
+                    Arrays.stream(referenced.split(" ")).map(entry::resolveSibling).forEach(all::add);
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns the path of the archive, which may not exist yet. */
+    Path file() {
+        return file;
     }
 
     /** Creates the archive, unless it exists, by running the smallest workload. On failure, runs start without it. */
