@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The vectors that a reader fills with the components of its records, without creating the records. They are reused for
  * each batch. Confined to one thread.
  */
-public final class ScanBatch {
+public sealed class ScanBatch permits ConstructingBatch {
 
     /** The size of the first batch, which is read before it is known which columns are needed. */
     private static final int FIRST_ROWS = 1 << 10;
@@ -39,10 +39,7 @@ public final class ScanBatch {
     private static final long ACCOUNTING_STEP = 1 << 21;
 
     private final ScanLayout layout;
-    private final ScanVectors vectors;
-
-    /** Null unless the vectors hold the values from which it creates the rows. */
-    private final @Nullable RowConstructor constructor;
+    final ScanVectors vectors;
 
     /** The columns of the components that are read; null for all. */
     private @Nullable BitSet wantedColumns;
@@ -69,12 +66,7 @@ public final class ScanBatch {
     private int capacity = FIRST_ROWS;
     private int size;
 
-    private ScanBatch(ScanLayout layout) {
-        this(layout, null);
-    }
-
-    private ScanBatch(ScanLayout layout, @Nullable RowConstructor constructor) {
-        this.constructor = constructor;
+    ScanBatch(ScanLayout layout) {
         this.layout = layout;
         this.vectors = new ScanVectors(layout);
     }
@@ -94,15 +86,13 @@ public final class ScanBatch {
      * empty if it has too many properties. Such a batch prunes no columns, and takes no {@linkplain #select predicate}.
      */
     public static Optional<ScanBatch> constructing(RowClass rows) {
-        return ScanLayout.ofValues(rows).map(layout -> new ScanBatch(layout, new RowConstructor(rows)));
+        return ScanLayout.ofValues(rows).map(layout -> new ConstructingBatch(layout, rows));
     }
 
     /** Leaves out the components that a sink does not read, from the next batch on. */
     void readFor(ColumnSink sink) {
-        if (constructor == null) {
-            readOnly(ComponentReads.union(sink.componentsRead(loops().reads()), tested));
-            unexamined = sink;
-        }
+        readOnly(ComponentReads.union(sink.componentsRead(loops().reads()), tested));
+        unexamined = sink;
     }
 
     private void readOnly(@Nullable BitSet read) {
@@ -213,21 +203,25 @@ public final class ScanBatch {
      */
     @CanIgnoreReturnValue
     public int added(int rows) {
-        int count = constructor == null ? rows : constructor.construct(vectors, size, rows);
-        grow(count);
-        return count;
+        grow(rows);
+        return rows;
     }
 
-    private void grow(int rows) {
+    /** Counts rows, and ends the batch if they have filled it. */
+    final void grow(int rows) {
         size += rows;
-        if (vectors.batchBytes() >= Batch.MAX_BYTES || (constructor != null && constructor.isFull())) {
+        if (hasMaxBytes()) {
             end();
         }
     }
 
+    boolean hasMaxBytes() {
+        return vectors.batchBytes() >= Batch.MAX_BYTES;
+    }
+
     /** Returns why a row could not be created. {@link #added} must have reported one. */
     public RowCreationException rejection() {
-        return Objects.requireNonNull(Objects.requireNonNull(constructor).rejection());
+        throw new IllegalStateException("no row has been rejected");
     }
 
     /** Adds a record, to which no {@linkplain #select predicate} is applied. */
@@ -235,19 +229,12 @@ public final class ScanBatch {
         if (selection != null) {
             selection.exempt(size);
         }
-        if (constructor == null) {
-            vectors.store(row, size);
-        } else {
-            constructor.add(row);
-        }
+        vectors.store(row, size);
         grow(1);
     }
 
     /** Returns the rows that were added and pass the predicate, which are valid until {@link #clear}. */
     ColumnRows rows() {
-        if (constructor != null) {
-            return constructor.rows();
-        }
         int passed = selection == null ? size : selection.select(size);
         ColumnRows all = vectors.rows(size, wantedColumns);
         return selection == null || passed == size ? all : all.only(selection.positions(), passed);
@@ -255,14 +242,11 @@ public final class ScanBatch {
 
     /** Returns the position in the batch of the first of the {@link #rows}. */
     int firstPosition() {
-        return constructor == null ? 0 : constructor.start();
+        return 0;
     }
 
-    /** Starts the next batch, unless this one has more constructed {@link #rows} than fit into one piece. */
+    /** Moves on to the next {@link #rows}. That starts the next batch, unless this one is delivered in pieces. */
     public void clear() {
-        if (constructor != null && constructor.nextPiece(vectors, size)) {
-            return;
-        }
         List<VectorWriter> shared = new ArrayList<>();
         vectors.nextBatch(size, shared);
         dictionaryBytes = 0;

@@ -1,0 +1,123 @@
+package io.evenkeel.internal.format.scan;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.RowCreationException;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The batch of a scan whose row class has a constructor or setters with code of their own. That code may reject or change
+ * values, so it runs for every row, on all its columns. The pipeline gets one column, of the row objects.
+ *
+ * <p>A row can be far larger than its stored values, so a batch is delivered in pieces of limited size. The rows beyond the
+ * first piece are created twice: to find a rejected one while the reader knows its location, and for their piece. Confined
+ * to one thread.
+ */
+final class ConstructingBatch extends ScanBatch {
+    private final RowClass rowClass;
+    private final RecordLoops objectLoops;
+    private final VectorWriter objects;
+
+    /** The positions in the batch of the rows that {@link #objects} holds. */
+    private int pieceStart;
+
+    private int pieceEnd;
+    private @Nullable RowCreationException rejection;
+
+    /** @param values the layout of arrays with the value of each property */
+    ConstructingBatch(ScanLayout values, RowClass rowClass) {
+        super(values);
+        this.rowClass = rowClass;
+        this.objectLoops = RecordLoops.of(new RowForm.Column(0, rowClass.type()));
+        this.objects = new VectorWriter(rowClass.type(), VectorWriter.Usage.FLAT, new ObjectSizes());
+    }
+
+    /** Prunes nothing, since the constructor needs all columns. */
+    @Override
+    void readFor(ColumnSink sink) {}
+
+    @Override
+    public int added(int rows) {
+        int count = 0;
+        while (count < rows && construct(size() + count)) {
+            count++;
+        }
+        grow(count);
+        return count;
+    }
+
+    /** Creates a row, and adds it to the piece if that has room. Returns false if the row was rejected. */
+    private boolean construct(int position) {
+        try {
+            Object row = rowClass.construct((Object[]) vectors.value(position));
+            if (!isPieceFull()) {
+                addToPiece(row);
+            }
+            return true;
+        } catch (RowCreationException e) {
+            rejection = e;
+            return false;
+        }
+    }
+
+    @Override
+    public RowCreationException rejection() {
+        return rejection != null ? rejection : super.rejection();
+    }
+
+    @Override
+    public void add(Object row) {
+        addToPiece(row);
+        grow(1);
+    }
+
+    private void addToPiece(Object row) {
+        objects.set(pieceEnd++ - pieceStart, row);
+    }
+
+    private boolean isPieceFull() {
+        return objects.batchBytes() >= Batch.MAX_BYTES;
+    }
+
+    @Override
+    boolean hasMaxBytes() {
+        return super.hasMaxBytes() || isPieceFull();
+    }
+
+    @Override
+    ColumnRows rows() {
+        return new ColumnRows(objectLoops, new Vector[] {objects.vector()}, pieceEnd - pieceStart, null);
+    }
+
+    @Override
+    int firstPosition() {
+        return pieceStart;
+    }
+
+    @Override
+    public void clear() {
+        objects.nextBatch(pieceEnd - pieceStart);
+        if (pieceEnd >= size()) {
+            pieceEnd = 0;
+            super.clear();
+        }
+        pieceStart = pieceEnd;
+        while (pieceEnd < size() && !isPieceFull()) {
+            if (!construct(pieceEnd)) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        rowClass.title() + " rejects values that it has accepted before",
+                        rejection());
+            }
+        }
+    }
+}
