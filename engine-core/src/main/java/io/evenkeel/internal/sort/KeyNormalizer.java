@@ -3,7 +3,6 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -12,7 +11,6 @@ import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,39 +166,49 @@ final class KeyNormalizer {
         int id = (int) column.get(row);
         int from = strings.start(id);
         int length = strings.length(id);
-        if (!Utf8Strings.isAscii(strings.array(), from, from + length)
-                && hasSurrogatePairs(strings.array(), from, from + length)) {
-            writeChars((String) Objects.requireNonNull(strings.decode(id)), out);
-            return;
-        }
         int start = out.skip(length + 1);
-        increment(strings.array(), from, out.array(), start, length);
-        out.array()[start + length] = 0;
-    }
-
-    private static void increment(byte[] source, int from, byte[] target, int start, int length) {
-        for (int i = 0; i < length; i++) {
-            target[start + i] = (byte) (source[from + i] + 1);
+        if (increment(strings.array(), from, out.array(), start, length)) {
+            out.array()[start + length] = 0;
+        } else {
+            out.truncate(start);
+            writeWithSurrogates(strings.array(), from, from + length, out);
         }
     }
 
-    /** Returns whether a range of UTF-8 has a sequence of four bytes, which begins with four set bits. */
-    private static boolean hasSurrogatePairs(byte[] bytes, int from, int end) {
+    /** Copies UTF-8, adding 1 to each byte. Returns false if it has a sequence of four bytes, which begins with four set bits. */
+    private static boolean increment(byte[] source, int from, byte[] target, int start, int length) {
         int carries = 0;
-        for (int at = from; at < end; at++) {
-            carries |= (bytes[at] & 0xFF) + 0x10;
+        for (int i = 0; i < length; i++) {
+            int next = source[from + i] & 0xFF;
+            target[start + i] = (byte) (next + 1);
+            carries |= next + 0x10;
         }
-        return carries > 0xFF;
+        return carries <= 0xFF;
     }
 
-    /** Encodes each char on its own, because strings are ordered by their chars and not by their code points. */
-    private static void writeChars(String text, ByteWriter out) {
-        int start = out.position();
-        for (int i = 0; i < text.length(); i++) {
-            Utf8Strings.encodeCodePoints(text.substring(i, i + 1), out);
+    /** Splits each sequence of four bytes into its surrogates, because strings are ordered by chars and not by code points. */
+    private static void writeWithSurrogates(byte[] utf8, int from, int end, ByteWriter out) {
+        int at = from;
+        while (at < end) {
+            int first = utf8[at++] & 0xFF;
+            if (first < 0xF0) {
+                out.writeByte(first + 1);
+            } else {
+                int codePoint = first & 0x07;
+                for (int i = 0; i < 3; i++) {
+                    codePoint = (codePoint << 6) | (utf8[at++] & 0x3F);
+                }
+                writeSurrogate(Character.highSurrogate(codePoint), out);
+                writeSurrogate(Character.lowSurrogate(codePoint), out);
+            }
         }
-        increment(out.array(), start, out.array(), start, out.position() - start);
         out.writeByte(0);
+    }
+
+    private static void writeSurrogate(char surrogate, ByteWriter out) {
+        out.writeByte(1 + (0xE0 | (surrogate >>> 12)));
+        out.writeByte(1 + (0x80 | ((surrogate >>> 6) & 0x3F)));
+        out.writeByte(1 + (0x80 | (surrogate & 0x3F)));
     }
 
     private static void writeDecimal(Batch keys, int column, int row, ByteWriter out) {
