@@ -39,7 +39,7 @@ final class PackageTable {
         "shuffle.sketch: codec config " + BASE,
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
-        "lambda: codec " + BASE,
+        "lambda: broadcast stats codec " + BASE,
         "vector: codec memory " + BASE,
         "hash: vector codec " + BASE,
         "spill: codec.compression vector storage memory codec config stats " + BASE,

@@ -1,7 +1,11 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.stats.Accumulator;
+import io.evenkeel.stats.DoubleAccumulator;
+import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.net.URI;
@@ -27,12 +31,17 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
 
     /** Returns the key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
-        return of(function, MAX_VALUES);
+        return of(function, new Walk(MAX_VALUES, false));
     }
 
-    /** Returns the key of a function that holds at most so many values, counting those of the functions that it holds. */
-    static Optional<FunctionKey> of(Object function, int maxValues) {
-        return of(function, new Budget(maxValues));
+    /**
+     * Returns a key that is equal for copies with the same analysis. It also covers numeric accumulators and broadcasts, whose
+     * state is in mutable fields, which the analysis does not read.
+     *
+     * @param maxValues the limit for the values of the function and of the functions that it holds
+     */
+    static Optional<FunctionKey> forAnalysis(Object function, int maxValues) {
+        return of(function, new Walk(maxValues, true));
     }
 
     @Override
@@ -40,29 +49,33 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         return List.of(host, held);
     }
 
-    /** The number of values that may still be visited. */
-    private static final class Budget {
+    /** One traversal of a function's values. */
+    private static final class Walk {
+        private final boolean acceptsSharedVariables;
+
+        /** The number of values that may still be visited. */
         private int left;
 
-        Budget(int left) {
+        Walk(int left, boolean acceptsSharedVariables) {
             this.left = left;
+            this.acceptsSharedVariables = acceptsSharedVariables;
         }
     }
 
-    private static Optional<FunctionKey> of(Object function, Budget budget) {
+    private static Optional<FunctionKey> of(Object function, Walk walk) {
         Class<?> type = function.getClass();
         if (type.isHidden()) {
-            return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda, budget));
+            return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda, walk));
         } else if (function instanceof ComponentSelection) {
             return Optional.of(new FunctionKey(type, function, List.of()));
         }
-        return type.isRecord() ? ofRecord(function, type, budget) : Optional.empty();
+        return type.isRecord() ? ofRecord(function, type, walk) : Optional.empty();
     }
 
-    private static Optional<FunctionKey> key(Class<?> type, SerializedLambda lambda, Budget budget) {
+    private static Optional<FunctionKey> key(Class<?> type, SerializedLambda lambda, Walk walk) {
         List<Object> held = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
-            if (!hold(lambda.getCapturedArg(i), held, budget)) {
+            if (!hold(lambda.getCapturedArg(i), held, walk)) {
                 return Optional.empty();
             }
         }
@@ -79,11 +92,11 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         return Optional.of(new FunctionKey(type.getNestHost(), code, held));
     }
 
-    private static Optional<FunctionKey> ofRecord(Object function, Class<?> type, Budget budget) {
+    private static Optional<FunctionKey> ofRecord(Object function, Class<?> type, Walk walk) {
         List<Object> held = new ArrayList<>();
         try {
             for (RecordShape.Component component : RecordShape.of(type).components()) {
-                if (!hold(component.valueOf(function), held, budget)) {
+                if (!hold(component.valueOf(function), held, walk)) {
                     return Optional.empty();
                 }
             }
@@ -93,8 +106,8 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         return Optional.of(new FunctionKey(type, type, held));
     }
 
-    private static boolean hold(@Nullable Object value, List<Object> held, Budget budget) {
-        if (value == null || budget.left-- == 0) {
+    private static boolean hold(@Nullable Object value, List<Object> held, Walk walk) {
+        if (value == null || walk.left-- == 0) {
             return false;
         }
         if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?> || value instanceof Class<?>) {
@@ -105,19 +118,27 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
             held.add(value.getClass());
             held.add(ConstantClasses.acceptsNull(value));
             return value instanceof Map<?, ?> map
-                    ? holdAll(map.keySet(), held, budget) && holdAll(map.values(), held, budget)
-                    : holdAll((Collection<?>) value, held, budget);
+                    ? holdAll(map.keySet(), held, walk) && holdAll(map.values(), held, walk)
+                    : holdAll((Collection<?>) value, held, walk);
+        } else if (walk.acceptsSharedVariables
+                && (value instanceof LongAccumulator || value instanceof DoubleAccumulator)) {
+            Accumulator accumulator = (Accumulator) value;
+            held.add(List.of(value.getClass(), accumulator.identity(), accumulator.name()));
+            return true;
+        } else if (walk.acceptsSharedVariables && value instanceof Broadcast<?> broadcast) {
+            held.add(broadcast.identity());
+            return true;
         }
-        Optional<FunctionKey> function = value instanceof Serializable ? of(value, budget) : Optional.empty();
+        Optional<FunctionKey> function = value instanceof Serializable ? of(value, walk) : Optional.empty();
         function.ifPresent(held::add);
         return function.isPresent();
     }
 
-    private static boolean holdAll(Collection<?> values, List<Object> held, Budget budget) {
-        if (values.size() > budget.left) {
+    private static boolean holdAll(Collection<?> values, List<Object> held, Walk walk) {
+        if (values.size() > walk.left) {
             return false;
         }
         held.add(values.size());
-        return values.stream().allMatch(value -> hold(value, held, budget));
+        return values.stream().allMatch(value -> hold(value, held, walk));
     }
 }

@@ -140,7 +140,7 @@ public final class LambdaAnalyzer {
             Function<Throwable, T> ifFailed,
             Supplier<T> analysis) {
         try {
-            Optional<FunctionKey> key = FunctionKey.of(function, MAX_CACHED_VALUES);
+            Optional<FunctionKey> key = FunctionKey.forAnalysis(function, MAX_CACHED_VALUES);
             return key.isEmpty() ? analysis.get() : cache.get(List.of(key.get(), context), analysis);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return ifFailed.apply(e);

@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.stats.LongAccumulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -28,6 +29,24 @@ class CachedAnalysisTest {
     void equalCopiesAreAnalysedOnce() {
         assertThat(FunctionReads.of(twice(plus(1)))).isSameAs(FunctionReads.of(twice(plus(1))));
         assertThat(LambdaAnalyzer.effects(twice(plus(1)))).isSameAs(LambdaAnalyzer.effects(twice(plus(1))));
+    }
+
+    private static SerializableFunction<Long, Long> counting(LongAccumulator calls) {
+        return n -> {
+            calls.add(1);
+            return n;
+        };
+    }
+
+    @Test
+    void copiesOfAnAccumulatorShareAnAnalysisButNoCode() {
+        SerializableFunction<Long, Long> first = counting(new LongAccumulator(1, "calls"));
+
+        assertThat(LambdaAnalyzer.analyze(first, null))
+                .isSameAs(LambdaAnalyzer.analyze(counting(new LongAccumulator(1, "calls")), null))
+                .isNotSameAs(LambdaAnalyzer.analyze(counting(new LongAccumulator(1, "others")), null));
+        assertThat(LambdaAnalyzer.isPure(first)).isFalse();
+        assertThat(FunctionKey.of(first)).isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.evenkeel.internal.codegen.KeyNumbers;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.vector.Vector;
 import java.util.BitSet;
 import java.util.Optional;
@@ -48,9 +47,6 @@ final class MemoizedFilter implements Prefilter.Marker {
 
     /** Returns the marker for rows like these; empty also if the filter reads only numbers, as a call then costs less than a lookup. */
     static Optional<Prefilter.Marker> of(ColumnRows rows, SerializablePredicate<Object> filter) {
-        if (FunctionKey.of(filter).isEmpty()) {
-            return Optional.empty(); // it captures mutable state, and every task would analyse it again
-        }
         RecordLoops records = rows.records();
         Reads reads = records.reads().of(filter);
         BitSet read = reads.components();
