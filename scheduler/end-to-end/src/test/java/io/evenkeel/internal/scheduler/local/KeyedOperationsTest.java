@@ -105,6 +105,22 @@ class KeyedOperationsTest {
     }
 
     @Test
+    void aPairCanBeTheZeroOfAFoldAndTheBoundOfARange() {
+        Seeds.each("KeyedOperationsTest#aPairCanBeTheZeroOfAFoldAndTheBoundOfARange", 2, seed -> {
+            List<Long> rows = numbers(seed);
+            KeyedDataset<Long, Pair<Long, Long>> ones = keyed(rows).mapValues(n -> Pair.of(n, 1L));
+            assertThat(ones.foldByKey(Pair.of(0L, 0L), (a, b) -> Pair.of(a.key() + b.key(), a.value() + b.value()))
+                            .collectAsMap())
+                    .isEqualTo(mapped(grouped(rows), values -> Pair.of(sum(values), (long) values.size())));
+            assertThat(ones.values()
+                            .keyBy(pair -> pair)
+                            .filterByRange(Pair.of(10L, 1L), Pair.of(500L, 0L))
+                            .count())
+                    .isEqualTo(rows.stream().filter(n -> n >= 10 && n < 500).count());
+        });
+    }
+
+    @Test
     void valuesAreCombinedInEveryWay() {
         Seeds.each("KeyedOperationsTest#valuesAreCombinedInEveryWay", SEEDS, seed -> {
             List<Long> rows = numbers(seed);
