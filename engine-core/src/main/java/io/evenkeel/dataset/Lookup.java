@@ -2,7 +2,6 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
@@ -16,6 +15,7 @@ import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds the values of one key. Stateless. */
@@ -26,22 +26,19 @@ final class Lookup {
     /** Broadcasts the key, which encodes it as a shuffle does: a pair or a record need not be serializable. */
     static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key) {
         Broadcast<K> wanted = rows.session.broadcast(key);
+        TreeMap<PartitionIndex, List<Pair<K, V>>> parts = new TreeMap<>();
         try {
-            return values(rows, site, key, pair -> StructuralEquality.equals(wanted.value(), pair.key()));
+            FilterOperator<Pair<K, V>> isKey =
+                    new FilterOperator<>(pair -> StructuralEquality.equals(wanted.value(), pair.key()));
+            PipeNode found = new PipeNode(rows.session.newNode(), site, rows.node, isKey, Determinism.DETERMINATE);
+            rows.session.run(found, Actions.<Pair<K, V>>collect(), partitions(rows, site, key), site, parts::put);
         } finally {
             wanted.destroy();
         }
-    }
-
-    private static <K, V> List<V> values(
-            KeyedDataset<K, V> rows, CallSite site, K key, SerializablePredicate<Pair<K, V>> isKey) {
-        PipeNode found = new PipeNode(
-                rows.session.newNode(), site, rows.node, new FilterOperator<>(isKey), Determinism.DETERMINATE);
-        TreeMap<PartitionIndex, List<Pair<K, V>>> parts = new TreeMap<>();
-        rows.session.run(found, Actions.<Pair<K, V>>collect(), partitions(rows, site, key), site, parts::put);
-        List<V> values = new ArrayList<>();
-        parts.values().forEach(part -> part.forEach(pair -> values.add(pair.value())));
-        return values;
+        return parts.values().stream()
+                .flatMap(List::stream)
+                .map(Pair::value)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** Returns the partition that contains the key if the partitioning is known, and otherwise all partitions. */
