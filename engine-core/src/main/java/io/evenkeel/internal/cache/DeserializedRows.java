@@ -32,7 +32,7 @@ public final class DeserializedRows implements BatchSource {
      * decoded.
      */
     public static Records<Object> of(SerializedBatches input, CodecRegistry codecs) {
-        return new BatchReader(new DeserializedRows(input, codecs), true);
+        return new BatchReader(new DeserializedRows(input, codecs));
     }
 
     @Override

@@ -416,7 +416,7 @@ public final class Batch {
     }
 
     /** Removes all rows, and reuses the memory of its dictionaries for rows that are appended. No other batch may share them. */
-    void recycle() {
+    public void recycle() {
         size = 0;
         for (Leaf leaf : leaves) {
             leaf.column().recycle();

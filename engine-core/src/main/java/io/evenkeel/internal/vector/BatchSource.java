@@ -13,6 +13,9 @@ public interface BatchSource extends Closeable {
     @Nullable
     Batch next() throws IOException;
 
+    /** Declares that nothing refers to the last batch's dictionaries any more, so that the next one may reuse their memory. */
+    default void recycle() {}
+
     /** Returns the values of these pairs. Closing the result closes this source. */
     default BatchSource values() {
         return new BatchSource() {
@@ -20,6 +23,11 @@ public interface BatchSource extends Closeable {
             public @Nullable Batch next() throws IOException {
                 Batch pairs = BatchSource.this.next();
                 return pairs == null ? null : pairs.values();
+            }
+
+            @Override
+            public void recycle() {
+                BatchSource.this.recycle();
             }
 
             @Override

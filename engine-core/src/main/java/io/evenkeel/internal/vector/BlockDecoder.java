@@ -105,7 +105,7 @@ final class BlockDecoder {
             length += block.readInt();
         }
         int rows = firstRows[blocks];
-        return Dictionary.sized(into.codecOf(column), entries, length, entries > rows - rows / 4);
+        return into.column(column).newDictionary(into.codecOf(column), entries, length, entries > rows - rows / 4);
     }
 
     private void readColumn(Vector into, @Nullable Dictionary dictionary) {

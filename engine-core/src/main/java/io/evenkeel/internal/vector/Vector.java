@@ -186,6 +186,15 @@ public final class Vector {
         spare = null;
     }
 
+    /** Returns an empty dictionary with room for a number of entries and bytes, in recycled memory if there is any. */
+    Dictionary newDictionary(Codec<Object> codec, int entries, int length, boolean isFlat) {
+        Dictionary recycled = spare;
+        spare = null;
+        return recycled != null && isFlat && recycled.isFlat()
+                ? recycled
+                : Dictionary.sized(codec, entries, length, isFlat);
+    }
+
     /** Takes ownership of a dictionary, which counts towards the size of the vector. */
     void own(Dictionary values) {
         dictionary = values;

@@ -76,7 +76,7 @@ class RowCodecTest {
             pairs.forEach(builder::add);
             Batch batch = builder.build();
             assertThat(batch.rowType().parts().get(1).withoutNull().parts()).hasSize(6);
-            ColumnRows view = new BatchView(batch.rowType(), false).of(batch);
+            ColumnRows view = new BatchView(batch.rowType()).of(batch);
             for (int i = 0; i < pairs.size(); i++) {
                 assertThat(view.row(i)).isEqualTo(pairs.get(i));
                 assertThat(batch.value(i)).isEqualTo(pairs.get(i));

@@ -117,7 +117,7 @@ final class FlatBeansTest {
             Batch read = new Batch(RowType.of(
                     codecs().fromDescriptor(builder.rowType().ownCodec().descriptor())));
             new BatchSerde().deserialize(serialized, read);
-            ColumnRows rows = new BatchView(read.rowType(), true).of(read);
+            ColumnRows rows = new BatchView(read.rowType()).of(read);
             long[] hashes = new BatchHasher().of(read);
 
             assertThat(read.values().rowType().withoutNull().isBean()).isTrue();

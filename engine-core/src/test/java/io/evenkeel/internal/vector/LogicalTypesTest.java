@@ -131,7 +131,7 @@ final class LogicalTypesTest {
             assertHolds(decoded, rows);
 
             List<Object> read = new ArrayList<>();
-            new BatchView(built.rowType(), false).of(decoded).pushEach(0, read::add);
+            new BatchView(built.rowType()).of(decoded).pushEach(0, read::add);
             assertThat(read).isEqualTo(rows);
         });
     }

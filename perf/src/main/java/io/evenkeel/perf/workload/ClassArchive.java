@@ -1,17 +1,17 @@
 package io.evenkeel.perf.workload;
 
-import java.util.jar.Manifest;
-import java.util.jar.JarInputStream;
-import java.util.jar.Attributes;
-import java.util.Arrays;
 import io.evenkeel.examples.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarInputStream;
+import java.util.jar.Manifest;
 
 /**
  * The class data archive, or on JDK 25 the ahead-of-time cache, that the engine's runs start from. {@code bin/evenkeel}
@@ -58,9 +58,12 @@ final class ClassArchive {
         if (Files.isRegularFile(entry)) {
             try (JarInputStream jar = new JarInputStream(Files.newInputStream(entry))) {
                 Manifest manifest = jar.getManifest();
-                String referenced = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+                String referenced =
+                        manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
                 if (referenced != null) {
-                    Arrays.stream(referenced.split(" ")).map(entry::resolveSibling).forEach(all::add);
+                    Arrays.stream(referenced.split(" "))
+                            .map(entry::resolveSibling)
+                            .forEach(all::add);
                 }
             }
         }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassArchiveTest {
     @Test
     void aRebuiltJarOfTheManifestGetsANewArchive(@TempDir Path directory) throws IOException {
-        Path engine = Files.createFile(Files.createDirectory(directory.resolve("lib")).resolve("engine.jar"));
+        Path engine =
+                Files.createFile(Files.createDirectory(directory.resolve("lib")).resolve("engine.jar"));
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "lib/missing.jar lib/engine.jar");

@@ -196,7 +196,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     void mergeAll(int[] groups, Batch states) throws Exception {
         if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
-            view = new BatchView(states.rowType(), true);
+            view = new BatchView(states.rowType());
         }
         Positions.ascend(0, states.size(), winners);
         int count = select(view.of(states), null, winners, groups, states.size(), row -> {});

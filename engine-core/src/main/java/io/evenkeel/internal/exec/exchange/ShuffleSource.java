@@ -58,6 +58,11 @@ final class ShuffleSource implements BatchSource {
         return null;
     }
 
+    @Override
+    public void recycle() {
+        batches.values().forEach(Batch::recycle);
+    }
+
     private @Nullable Chunk currentChunk() {
         if (isClosed) {
             return null;

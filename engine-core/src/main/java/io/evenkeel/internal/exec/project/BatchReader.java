@@ -16,26 +16,23 @@ import org.jspecify.annotations.Nullable;
 public final class BatchReader implements Records<Object> {
 
     private final BatchSource input;
-    private final boolean isLazy;
     private @Nullable BatchView view;
 
-    /** The current batch, and its view; no code is generated for a view until enough rows have come. */
+    /** The current batch, and the rows of its view; no code is generated for a view until enough rows have come. */
     private @Nullable Batch batch;
 
     private @Nullable ColumnRows rows;
+
+    /** Whether a sink has taken vectors of the current batch, whose dictionaries it may retain. */
+    private boolean hasSharedVectors;
+
     private int size;
     private int next;
     private long total;
 
     /** Creates a reader that closes the input when it is closed. */
     public BatchReader(BatchSource input) {
-        this(input, false);
-    }
-
-    /** @param isLazy whether columns that the sink does not read stay encoded, for input that was not pruned before */
-    public BatchReader(BatchSource input, boolean isLazy) {
         this.input = input;
-        this.isLazy = isLazy;
     }
 
     @Override
@@ -57,7 +54,7 @@ public final class BatchReader implements Records<Object> {
                 }
                 continue;
             }
-            next = sink instanceof ColumnSink columns ? current.offer(next, columns) : next;
+            next = sink instanceof ColumnSink columns ? offer(columns) : next;
             next = next < 0 ? next : current.pushEach(next, sink);
             if (next < 0) {
                 next = ~next;
@@ -65,6 +62,13 @@ public final class BatchReader implements Records<Object> {
             }
         }
         return true;
+    }
+
+    private int offer(ColumnSink sink) throws Exception {
+        Batch current = Objects.requireNonNull(batch);
+        int reached = viewOf(current.rowType()).of(current).offer(next, sink);
+        hasSharedVectors |= reached != next;
+        return reached;
     }
 
     private Object nextRow() {
@@ -75,6 +79,10 @@ public final class BatchReader implements Records<Object> {
         if (next < size) {
             return true;
         }
+        if (!hasSharedVectors) {
+            input.recycle();
+        }
+        hasSharedVectors = false;
         Batch read = input.next();
         if (read == null) {
             return false;
@@ -84,7 +92,7 @@ public final class BatchReader implements Records<Object> {
         next = 0;
         total += size;
         if (total >= ColumnRows.FEWEST_ROWS) {
-            rows = viewOf(read.rowType()).of(read);
+            rows = viewOf(read.rowType()).forSingleUse(read);
         }
         return true;
     }
@@ -92,7 +100,7 @@ public final class BatchReader implements Records<Object> {
     @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
     private BatchView viewOf(RowType type) {
         if (view == null || (view.rowType() != type && !view.rowType().equals(type))) {
-            view = new BatchView(type, isLazy);
+            view = new BatchView(type);
         }
         return view;
     }

@@ -25,7 +25,6 @@ import java.util.List;
 public final class BatchView {
 
     private final RowType rowType;
-    private final boolean isLazy;
 
     /** The null flags that the form leaves out since they were always set, and those that were not. */
     private final BitSet assumedPresent = new BitSet();
@@ -37,10 +36,8 @@ public final class BatchView {
 
     private RecordLoops loops;
 
-    /** Creates a view. If it is lazy, mutable values are decoded only when their column is read. */
-    public BatchView(RowType rowType, boolean isLazy) {
+    public BatchView(RowType rowType) {
         this.rowType = rowType;
-        this.isLazy = isLazy;
         this.loops = RecordLoops.of(form(rowType, 0));
     }
 
@@ -48,20 +45,26 @@ public final class BatchView {
         return rowType;
     }
 
-    /** Returns the rows of a batch, which are valid as long as it is. */
+    /** Returns the rows of a batch, which are valid as long as it is. Mutable values are decoded when their column is read. */
     public ColumnRows of(Batch batch) {
+        return rows(batch, false);
+    }
+
+    /** Works like {@link #of} for a caller that creates each row only once, so that its objects need not be remembered. */
+    ColumnRows forSingleUse(Batch batch) {
+        return rows(batch, true);
+    }
+
+    private ColumnRows rows(Batch batch, boolean isSingleUse) {
         int size = batch.size();
         Vector[] columns = new Vector[batch.columns()];
         Arrays.setAll(columns, batch::column);
         adapt(batch);
-
         for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
             Vector ids = columns[column];
-            columns[column] = new Vector();
-            if (isLazy) {
+            if (!isSingleUse || !ids.dictionary().isFlat()) { // a flat dictionary returns a new object each time
+                columns[column] = new Vector();
                 columns[column].defer(into -> Dictionary.decodeAll(ids, size, into));
-            } else {
-                Dictionary.decodeAll(ids, size, columns[column]);
             }
         }
         return new ColumnRows(loops, columns, size, null);
@@ -73,7 +76,7 @@ public final class BatchView {
 
     /** Returns the vectors of a {@linkplain Batch#freeze frozen} batch. All readers share the objects of mutable columns. */
     public static Shared share(Batch frozen) {
-        BatchView view = new BatchView(frozen.rowType(), true);
+        BatchView view = new BatchView(frozen.rowType());
         view.adapt(frozen);
         Vector[] columns = new Vector[frozen.columns()];
         Arrays.setAll(columns, frozen::column);

@@ -53,7 +53,7 @@ public final class RowDecoder {
         if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
             return byCodec(batch);
         }
-        view = view == null ? new BatchView(rowType, false) : view;
+        view = view == null ? new BatchView(rowType) : view;
         Batch copy = new Batch(rowType);
         copy.append(batch);
         return view.of(copy).byPosition();
@@ -65,7 +65,7 @@ public final class RowDecoder {
         if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
             return batch::value;
         }
-        view = view == null ? new BatchView(rowType, false) : view;
+        view = view == null ? new BatchView(rowType) : view;
         return view.of(batch).byPosition();
     }
 

@@ -4,9 +4,14 @@ import static io.evenkeel.internal.spill.TestBatches.source;
 import static io.evenkeel.internal.spill.TestBatches.typeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.testing.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -46,5 +51,41 @@ class BatchReaderTest {
             read.forEach(row -> ((Visit) row).tags().add("seen"));
             assertThat(read).allMatch(row -> ((Visit) row).tags().size() == 2);
         });
+    }
+
+    @Test
+    void aBatchIsRecycledOnlyIfNoSinkHasTakenItsVectors() throws Exception {
+        List<String> events = new ArrayList<>();
+        Iterator<Integer> taken = List.of(0, ColumnRows.FEWEST_ROWS, 1, 0).iterator();
+        ColumnSink sink = new ColumnSink() {
+            @Override
+            public int acceptAll(ColumnRows rows) {
+                int count = taken.next();
+                events.add(count == 0 ? "declined" : "taken");
+                return count;
+            }
+
+            @Override
+            public boolean accept(Object row) {
+                return true;
+            }
+        };
+        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+        IntStream.range(0, ColumnRows.FEWEST_ROWS).forEach(id -> builder.add(visit(id)));
+        BatchSource source = new BatchSource() {
+            @Override
+            public @Nullable Batch next() {
+                return taken.hasNext() ? builder.build() : null;
+            }
+
+            @Override
+            public void recycle() {
+                events.add("recycled");
+            }
+        };
+
+        new BatchReader(source).forEachRemaining(sink);
+
+        assertThat(events).endsWith("declined", "recycled", "taken", "taken", "declined", "recycled");
     }
 }

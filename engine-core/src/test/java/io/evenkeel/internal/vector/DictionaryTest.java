@@ -1,0 +1,70 @@
+package io.evenkeel.internal.vector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.spill.TestBatches;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class DictionaryTest {
+    private static final Codec<Object> STRINGS = TestBatches.CODECS.forValue("");
+    private static final List<String> VALUES =
+            List.of("", "a", "eight ch", "thirteen char", "é😀\uD800", "x".repeat(999));
+
+    @Test
+    void entriesKeepTheirValuesAndHashesWhenTheyAreCopied() {
+        Dictionary original = Dictionary.of(STRINGS);
+        VALUES.forEach(original::add);
+        Dictionary copy = Dictionary.flat(STRINGS, 0, 0);
+        copy.add("first");
+        int shift = copy.addAll(original);
+        long[] ids =
+                LongStream.rangeClosed(1, VALUES.size()).map(id -> id + shift).toArray();
+        long[] hashes = new long[ids.length];
+        copy.hash(ids, ids.length, hashes);
+
+        assertThat(Arrays.stream(ids).mapToObj(id -> copy.value((int) id))).isEqualTo(VALUES);
+        assertThat(hashes)
+                .isEqualTo(VALUES.stream().mapToLong(StructuralHash::hash).toArray());
+        assertThat(copy.value(0)).isNull();
+        assertThat(copy.longest()).isEqualTo(999);
+    }
+
+    @Test
+    void onlyADictionaryThatIsNotFlatRemembersObjects() {
+        Dictionary repeated = Dictionary.of(STRINGS);
+        Dictionary flat = Dictionary.flat(STRINGS, 0, 0);
+        int id = repeated.add("value");
+        flat.add("value");
+
+        assertThat(repeated.value(id)).isSameAs(repeated.value(id));
+        assertThat(flat.value(id)).isEqualTo("value").isNotSameAs(flat.value(id));
+    }
+
+    @Test
+    void invalidUtf8AddsNothing() {
+        Dictionary strings = Dictionary.flat(STRINGS, 0, 0);
+        byte[] bytes = Arrays.copyOf("123456789é".getBytes(StandardCharsets.UTF_8), 32);
+
+        assertThat(strings.addUtf8(bytes, 0, 10)).isEqualTo(-1);
+        assertThat(strings.addUtf8(bytes, 0, 11)).isEqualTo(1);
+        assertThat(strings.value(1)).isEqualTo("123456789é");
+    }
+
+    @Test
+    void anObjectMakesItUnencoded() {
+        Dictionary strings = Dictionary.of(STRINGS);
+        strings.add("encoded");
+        assertThat(strings.isEncodedBy(STRINGS)).isTrue();
+        Object other = new Object();
+
+        assertThat(strings.value(strings.addObject(other))).isSameAs(other);
+        assertThat(strings.isEncodedBy(STRINGS)).isFalse();
+        assertThat(strings.value(1)).isEqualTo("encoded");
+    }
+}
