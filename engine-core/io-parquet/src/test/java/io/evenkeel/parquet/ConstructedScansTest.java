@@ -107,6 +107,32 @@ final class ConstructedScansTest {
         }
     }
 
+    record Narrow(String currency, int id) {}
+
+    /** The strings of the skipped rows exceed the size of a batch. */
+    @ParameterizedTest
+    @EnumSource(names = {"CSV", "JSON"})
+    void aLongRunOfBadRowsIsSkipped(FileFormat format) {
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            Dataset<Stored> stored = session.range(0, 14_000)
+                    .coalesce(1)
+                    .map(row ->
+                            new Stored(row < 1_000 || row >= 13_000 ? 1 : 99_999_999_777L, row + "x".repeat(1_000)));
+            format.write(stored, Stored.class, path());
+            for (Class<? extends Record> type : List.of(Narrow.class, Validated.class)) {
+                Dataset<?> rows = format == FileFormat.CSV
+                        ? session.csv(path()).minPartitions(1).skipBadRows().records(type)
+                        : session.json(path()).minPartitions(1).skipBadRows().records(type);
+
+                assertThat(rows.map(row -> row.toString().replaceAll(".*currency=(\\d+)x{1000}\\W.*", "$1"))
+                                .collect())
+                        .isEqualTo(LongStream.concat(LongStream.range(0, 1_000), LongStream.range(13_000, 14_000))
+                                .mapToObj(Long::toString)
+                                .toList());
+            }
+        }
+    }
+
     /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
     @ParameterizedTest
     @EnumSource

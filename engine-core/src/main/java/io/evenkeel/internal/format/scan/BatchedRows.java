@@ -136,6 +136,8 @@ public final class BatchedRows {
             if (!deliverBatch(sink, columns)) {
                 return false;
             }
+        } else if (open.room() == 0) {
+            open.clear(); // the values of skipped rows have filled it
         }
         Exception met = failure;
         if (met != null && open.size() == 0) {
