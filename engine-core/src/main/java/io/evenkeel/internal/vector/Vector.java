@@ -190,9 +190,11 @@ public final class Vector {
     Dictionary newDictionary(Codec<Object> codec, int entries, int length, boolean isFlat) {
         Dictionary recycled = spare;
         spare = null;
-        return recycled != null && isFlat && recycled.isFlat()
-                ? recycled
-                : Dictionary.sized(codec, entries, length, isFlat);
+        if (recycled == null || !recycled.isFlat() || !isFlat) {
+            return Dictionary.sized(codec, entries, length, isFlat);
+        }
+        // Growing it would double it, although later batches are hardly longer.
+        return recycled.array().length >= length ? recycled : Dictionary.flat(codec, entries, length + length / 8);
     }
 
     /** Takes ownership of a dictionary, which counts towards the size of the vector. */

@@ -24,6 +24,7 @@ final class ShuffleSource implements BatchSource {
     private final ByteReader in = new ByteReader();
     private final Map<RecordLayout, Batch> batches = new HashMap<>();
 
+    private @Nullable Batch last;
     private @Nullable Chunk chunk;
 
     /** How many rows of the chunk have been deserialised. */
@@ -42,6 +43,7 @@ final class ShuffleSource implements BatchSource {
         for (Chunk current = currentChunk(); current != null; current = currentChunk()) {
             Batch pairs = batches.computeIfAbsent(current.layout(), this::newBatch);
             serde.deserialize(in, pairs);
+            last = pairs;
             int from = Math.max(0, current.from() - position);
             int to = Math.min(pairs.size(), current.to() - position);
             position += pairs.size();
@@ -60,7 +62,9 @@ final class ShuffleSource implements BatchSource {
 
     @Override
     public void recycle() {
-        batches.values().forEach(Batch::recycle);
+        if (last != null) {
+            last.recycle();
+        }
     }
 
     private @Nullable Chunk currentChunk() {
