@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import io.evenkeel.record.Pair;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class SerializedCopy {
 
             @Override
             protected Object replaceObject(Object part) {
-                if (part instanceof Serializable && !losesFields(part.getClass())) {
+                if (part instanceof Serializable && !(part instanceof Pair) && !losesFields(part.getClass())) {
                     return part;
                 }
                 parts.add(part);

@@ -233,4 +233,20 @@ class ValueCopierTest {
         copy.accept(9);
         assertThat(List.of(statistics.getSum(), copy.getSum(), copy.getMin())).containsExactly(6L, 15L, 1L);
     }
+
+    private static final class Cached implements Serializable {
+        private static final long serialVersionUID = 1;
+        transient long hash = 7;
+    }
+
+    @Test
+    void aPairInALibraryContainerKeepsTransientFields() {
+        Cached original = new Cached();
+        Map<String, Pair<Long, Cached>> map = new ConcurrentHashMap<>(Map.of("key", Pair.of(1L, original)));
+
+        assertThat(ValueCopier.copy(map).values()).singleElement().satisfies(pair -> {
+            assertThat(pair.value()).isNotSameAs(original);
+            assertThat(pair.value().hash).isEqualTo(7);
+        });
+    }
 }
