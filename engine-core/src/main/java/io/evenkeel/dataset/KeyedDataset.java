@@ -290,7 +290,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
             SerializableBiFunction<C, V, C> add,
             SerializableBiFunction<C, C, C> merge) {
         CallSite site = checked("combineByKey", (Serializable) List.of(create, add, merge));
-        return combined(site, new ObjectCombiner<>(create, add, merge));
+        return combined(site, ObjectCombiner.ofUser(create, add, merge));
     }
 
     /**

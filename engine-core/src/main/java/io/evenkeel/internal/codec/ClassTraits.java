@@ -83,4 +83,9 @@ final class ClassTraits {
                 .filter(field -> !Modifier.isTransient(field.getModifiers()))
                 .toList();
     }
+
+    /** Returns whether deserialization replaces an instance by the result of its {@code readResolve}. */
+    static boolean resolvesOnRead(Class<?> type) {
+        return Serializable.class.isAssignableFrom(type) && has(type, "readResolve");
+    }
 }

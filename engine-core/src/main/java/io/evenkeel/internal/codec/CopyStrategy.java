@@ -116,7 +116,7 @@ record CopyStrategy(
     }
 
     private static @Nullable Method readResolve(Class<?> type) {
-        if (!Serializable.class.isAssignableFrom(type) || !ClassTraits.has(type, "readResolve")) {
+        if (!ClassTraits.resolvesOnRead(type)) {
             return null;
         }
         return ClassTraits.hierarchy(type)

@@ -2,7 +2,6 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -80,7 +79,7 @@ final class RecordConstructors {
     private static MethodHandle reporting(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = comparing(shape, onChange);
         Class<?> type = shape.type();
-        if (!Serializable.class.isAssignableFrom(type) || !ClassTraits.has(type, "readResolve")) {
+        if (!ClassTraits.resolvesOnRead(type)) {
             return constructor;
         }
         try {

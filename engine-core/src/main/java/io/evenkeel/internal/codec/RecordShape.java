@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasGeneratedEquals whether equals and hashCode are compiler-generated, so that records are equal when their
  *     components are
  * @param hasPlainConstructor whether the canonical constructor only assigns the components, so that it may be called
- *     again on those of a record
+ *     again on those of a record, and no {@code readResolve} follows it when a record is decoded
  */
 public record RecordShape(
         Class<?> type,
@@ -132,7 +132,7 @@ public record RecordShape(
                     List.copyOf(components),
                     constructor.asType(constructor.type().changeReturnType(Object.class)),
                     compilers.equality(),
-                    compilers.constructor());
+                    compilers.constructor() && !ClassTraits.resolvesOnRead(type));
         } catch (IllegalAccessException | NoSuchMethodException | NoSuchFieldException e) {
             throw new EngineException(
                     ErrorCode.VALUE_NOT_SERIALIZABLE,

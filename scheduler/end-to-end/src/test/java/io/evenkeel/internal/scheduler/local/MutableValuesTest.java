@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.CustomAccumulator;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -203,6 +204,43 @@ class MutableValuesTest {
         }
         assertThat(zero).containsExactly(1_000);
         assertThat(ones.values().map(one -> one[0]).distinct().collect()).containsExactly(1L);
+    }
+
+    @Test
+    void aStateThatStartsAsAPartOfACachedRowIsACopy() throws IOException {
+        KeyedDataset<Long, Pair<Long, long[]>> ones = csv().keyBy(n -> n % 40)
+                .mapValues(n -> Pair.of(n, new long[] {1}))
+                .cache();
+        for (int run = 0; run < 2; run++) {
+            assertThat(ones.combineByKey(
+                                    Pair::value, (sum, one) -> addInto(sum, one.value()), MutableValuesTest::addInto)
+                            .values()
+                            .map(sum -> sum[0])
+                            .collect())
+                    .hasSize(40)
+                    .containsOnly((long) ROWS / 40);
+        }
+        assertThat(ones.values().map(one -> one.value()[0]).distinct().collect())
+                .containsExactly(1L);
+    }
+
+    record Currency(long id, String code) implements Serializable {
+        static final Currency EURO = new Currency(0, "EUR");
+
+        private Object readResolve() {
+            return code.equals(EURO.code) ? EURO : this;
+        }
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // readResolve preserves the identity
+    void readResolveOfARecordRunsOnWholeRowsInBatchesToo() {
+        Dataset<Currency> rows = session.range(0, 5_000).map(n -> n % 2 == 0 ? Currency.EURO : new Currency(n, "USD"));
+
+        assertThat(rows.repartition(1).filter(row -> row == Currency.EURO).count())
+                .isEqualTo(2_500);
+        assertThat(rows.sortBy(row -> -row.id()).limit(2).map(Currency::id).collect())
+                .containsExactly(4_999L, 4_997L);
     }
 
     @Test
