@@ -145,7 +145,7 @@ public final class ObjectSizes {
                 elements.forEachRemaining(this::later);
                 return;
             }
-            int step = count / SAMPLES;
+            int step = (count / SAMPLES) | 1; // odd, for elements of alternating sizes
             long sampled = 0;
             int looked = 0;
             for (int i = 0; elements.hasNext(); i++) {

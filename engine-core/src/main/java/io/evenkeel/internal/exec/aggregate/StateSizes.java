@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.HashSlots;
 import java.util.Arrays;
 
@@ -67,11 +68,16 @@ final class StateSizes {
         int after = Math.min(MAX_WEIGHT, before + 1 + mergedBytes / BYTES_PER_WEIGHT);
         weights[group] = after;
         boolean hasDoubled = (before ^ after) > before;
-        if (!hasDoubled || (!isExact(group, after) && group % SAMPLING_INTERVAL != 0)) {
+        if (!hasDoubled || (!isExact(group, after) && !isSampled(group))) {
             return false;
         }
         measure(group, before, after);
         return true;
+    }
+
+    /** Picks by a hash, since groups are numbered in the order of the input, whose sizes may be periodic. */
+    private static boolean isSampled(int group) {
+        return StructuralHash.finish(group) % SAMPLING_INTERVAL == 0;
     }
 
     private static boolean isExact(int group, int weight) {
