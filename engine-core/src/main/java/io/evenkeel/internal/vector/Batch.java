@@ -251,12 +251,22 @@ public final class Batch {
             if (leaf.logical() != null) {
                 leaf.part().ownCodec().write(leaf.logical().get(row), out);
                 next += leaf.part().columns() - 1;
-            } else if (kind == null) {
+            } else if (kind == null && word != 0) {
                 leaf.column().dictionary().writeToRow((int) word, out);
+            } else if (kind == null) {
+                writeNull(leaf.part().ownCodec(), out);
             } else {
                 kind.write(word, out);
                 next += word == 0 ? leaf.below() : 0;
             }
+        }
+    }
+
+    /** Writes id 0. A codec that accepts null needs no null flag before its column. */
+    @SuppressWarnings("NullAway") // such a codec writes null
+    private static void writeNull(Codec<Object> codec, ByteWriter out) {
+        if (codec.accepts(null)) {
+            codec.write(null, out);
         }
     }
 

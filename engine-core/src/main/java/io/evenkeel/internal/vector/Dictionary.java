@@ -192,7 +192,7 @@ public final class Dictionary {
 
     /** Appends an entry to an encoded row. */
     void writeToRow(int id, ByteWriter row) {
-        if (isText && id != 0) {
+        if (isText) {
             Utf8Strings.toRow(bytes, offsets[id], offsets[id + 1], row);
         } else {
             row.writeBytes(bytes, offsets[id], length(id));

@@ -5,6 +5,7 @@ import static io.evenkeel.internal.spill.TestBatches.batch;
 import static io.evenkeel.internal.spill.TestBatches.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.testing.Seeds;
@@ -52,6 +53,19 @@ class BatchTest {
         Batch batch = batch(SALES, sales);
         batch.settle();
         return batch;
+    }
+
+    @Test
+    void blankRowsOfACodecThatAcceptsNullAreEncodedAsNull() {
+        RowType mixed = RowType.pair(RowType.of(CODECS.tagged()), RowType.of(CODECS.forValue(1L)));
+        Batch blank = new Batch(mixed);
+        blank.size(2);
+        ByteWriter serialized = new ByteWriter(0);
+        new BatchSerde().serialize(blank, new int[] {0, 1}, 0, 2, serialized);
+        Batch read = new Batch(mixed);
+        new BatchSerde().deserialize(serialized, read);
+
+        assertThat(rows(read)).extracting(Object::toString).containsExactly("(null, 0)", "(null, 0)");
     }
 
     @Test
