@@ -71,14 +71,17 @@ final class BlockWriter {
                 rows.close();
                 return store.add(new StoredBlock(id, level, producer, unroll.finish(), null));
             }
-            List<SerializedBatches> begun =
-                    List.of(new BlockChunks(unroll.view(), codecs, store.chunkBytes(), () -> {}), single(tooMuch));
+            SerializedBatches begun = new BlockChunks(unroll.view(), codecs, store.chunkBytes(), unroll::close);
             if (level.usesDisk() && store.canWrite(id)) {
-                Records<Object> stored = onDisk(rows, begun, encoder);
+                Records<Object> stored = onDisk(rows, List.of(begun, new ListedChunks(List.of(tooMuch))), encoder);
                 unroll.close();
                 return stored;
             }
-            return uncached(begun, encoder, unroll, rows);
+            List<SerializedBatch> later = new ArrayList<>(List.of(tooMuch));
+            later.addAll(encoder.rest());
+            return new ConcatenatedRows(
+                    DeserializedRows.of(begun, codecs),
+                    new ConcatenatedRows(DeserializedRows.of(new ListedChunks(later), codecs), rows));
         } catch (Throwable e) {
             unroll.close();
             throw e;
@@ -91,25 +94,6 @@ final class BlockWriter {
         List<SerializedBatch> tooMuch = new ArrayList<>(1);
         encoder.serialize(rows, chunk -> unroll.add(chunk) || !tooMuch.add(chunk));
         return tooMuch.isEmpty() ? null : tooMuch.get(0);
-    }
-
-    private static SerializedBatches single(SerializedBatch chunk) {
-        return new ListedChunks(List.of(chunk));
-    }
-
-    /** Returns the rows that are already encoded, followed by the rest. */
-    private Records<Object> uncached(
-            List<SerializedBatches> begun, BatchSerializer encoder, ChunkUnroll unroll, Records<Object> rest)
-            throws IOException {
-        List<SerializedBatch> chunks = new ArrayList<>();
-        for (SerializedBatches some : begun) {
-            for (SerializedBatch chunk = some.next(); chunk != null; chunk = some.next()) {
-                chunks.add(chunk);
-            }
-        }
-        chunks.addAll(encoder.rest());
-        Records<Object> encoded = DeserializedRows.of(new ListedChunks(chunks, unroll), codecs);
-        return new ConcatenatedRows(encoded, rest);
     }
 
     /** Writes the block to disk (existing chunks, the encoder's buffer, the remaining rows) and reads it back. */

@@ -30,6 +30,10 @@ abstract class ChunkUnroll implements Closeable {
     /** Returns the block, which takes over the memory. */
     abstract MemoryBlock finish();
 
+    /** Releases the memory, unless a block has taken it over. Idempotent. */
+    @Override
+    public abstract void close();
+
     /** Retains the chunks' own arrays. */
     static final class OnHeap extends ChunkUnroll {
 

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.cache;
 
-import java.io.Closeable;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,17 +7,10 @@ import org.jspecify.annotations.Nullable;
 final class ListedChunks implements SerializedBatches {
 
     private final List<SerializedBatch> chunks;
-    private final Closeable onClose;
     private int next;
 
     ListedChunks(List<SerializedBatch> chunks) {
-        this(chunks, () -> {});
-    }
-
-    /** @param onClose is closed with the chunks; its close must be idempotent */
-    ListedChunks(List<SerializedBatch> chunks, Closeable onClose) {
         this.chunks = chunks;
-        this.onClose = onClose;
     }
 
     @Override
@@ -28,8 +19,7 @@ final class ListedChunks implements SerializedBatches {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         next = chunks.size();
-        onClose.close();
     }
 }

@@ -44,6 +44,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** One executor's store by itself: what is evicted, what stays, and what disks that fail do to it. */
 @Timeout(120)
@@ -207,15 +209,15 @@ class BlockStoreTest {
         }
     }
 
-    @Test
-    void aBlockThatCanNotBeWrittenIsGivenOnUnkeptByTheNextAttempt() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"DISK_ONLY", "MEMORY_AND_DISK", "MEMORY_AND_DISK_SER", "OFF_HEAP"})
+    void aBlockThatCannotBeWrittenIsPassedOnUncachedByTheNextAttempt(StorageLevel level) throws Exception {
         FaultyBlockFiles files = new FaultyBlockFiles(new LocalBlockFiles(), 3, 1000, FaultyBlockFiles.Effect.DONE);
         try (BlockStore store = store(files)) {
-            assertThatThrownBy(() -> open(store, block(1, 0), StorageLevel.DISK_ONLY, 200))
-                    .isInstanceOf(IOException.class);
-            assertThat(drain(open(store, block(1, 0), StorageLevel.DISK_ONLY, 200)))
-                    .isEqualTo(rows(block(1, 0), 200));
+            assertThatThrownBy(() -> open(store, block(1, 0), level, 20_000)).isInstanceOf(IOException.class);
+            assertThat(drain(open(store, block(1, 0), level, 20_000))).isEqualTo(rows(block(1, 0), 20_000));
             assertThat(store.size()).isZero();
+            assertThat(manager.storageHeld(MemoryMode.of(level.usesOffHeap()))).isZero();
             assertThat(files.faults()).isNotEmpty();
         }
     }
