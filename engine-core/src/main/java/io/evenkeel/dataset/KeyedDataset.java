@@ -284,13 +284,15 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
 
     /**
      * Works like {@link #aggregateByKey}, but creates each partial result from its first value instead of from a zero.
+     *
+     * @param create returns a new object, or the value itself; a part of the value must not be modified later
      */
     public <C> KeyedDataset<K, C> combineByKey(
             SerializableFunction<V, C> create,
             SerializableBiFunction<C, V, C> add,
             SerializableBiFunction<C, C, C> merge) {
         CallSite site = checked("combineByKey", (Serializable) List.of(create, add, merge));
-        return combined(site, ObjectCombiner.ofUser(create, add, merge));
+        return combined(site, new ObjectCombiner<>(create, add, merge));
     }
 
     /**

@@ -14,30 +14,10 @@ import io.evenkeel.internal.lambda.PartsRead;
  * @param create returns the state of a key's first value
  * @param add returns the state after one more value
  * @param merge returns the merged state
- * @param mayShareParts whether the result of {@code create} may contain mutable parts of the value, and so is copied too
  */
 public record ObjectCombiner<V, C>(
-        SerializableFunction<V, C> create,
-        SerializableBiFunction<C, V, C> add,
-        SerializableBiFunction<C, C, C> merge,
-        boolean mayShareParts)
+        SerializableFunction<V, C> create, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge)
         implements Combiner<V, C> {
-
-    /** Creates a combiner whose first state is the value itself, or shares nothing with it that is modified later. */
-    public ObjectCombiner(
-            SerializableFunction<V, C> create,
-            SerializableBiFunction<C, V, C> add,
-            SerializableBiFunction<C, C, C> merge) {
-        this(create, add, merge, false);
-    }
-
-    /** Returns the combiner of a user's three functions. */
-    public static <V, C> ObjectCombiner<V, C> ofUser(
-            SerializableFunction<V, C> create,
-            SerializableBiFunction<C, V, C> add,
-            SerializableBiFunction<C, C, C> merge) {
-        return new ObjectCombiner<>(create, add, merge, true);
-    }
 
     /** Returns a combiner whose states start as a supplier's result. */
     public static <V, C> ObjectCombiner<V, C> from(
@@ -62,10 +42,7 @@ public record ObjectCombiner<V, C>(
 
     @Override
     public C create(V value) throws Exception {
-        C state = create.apply(value);
-        return mayShareParts && ValueCopier.mayChange(value)
-                ? ValueCopier.copy(state)
-                : ValueCopier.copyIfSame(state, value);
+        return ValueCopier.copyIfSame(create.apply(value), value);
     }
 
     @Override

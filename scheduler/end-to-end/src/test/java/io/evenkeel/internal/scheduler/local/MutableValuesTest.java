@@ -206,24 +206,6 @@ class MutableValuesTest {
         assertThat(ones.values().map(one -> one[0]).distinct().collect()).containsExactly(1L);
     }
 
-    @Test
-    void aStateThatStartsAsAPartOfACachedRowIsACopy() throws IOException {
-        KeyedDataset<Long, Pair<Long, long[]>> ones = csv().keyBy(n -> n % 40)
-                .mapValues(n -> Pair.of(n, new long[] {1}))
-                .cache();
-        for (int run = 0; run < 2; run++) {
-            assertThat(ones.combineByKey(
-                                    Pair::value, (sum, one) -> addInto(sum, one.value()), MutableValuesTest::addInto)
-                            .values()
-                            .map(sum -> sum[0])
-                            .collect())
-                    .hasSize(40)
-                    .containsOnly((long) ROWS / 40);
-        }
-        assertThat(ones.values().map(one -> one.value()[0]).distinct().collect())
-                .containsExactly(1L);
-    }
-
     record Currency(long id, String code) implements Serializable {
         static final Currency EURO = new Currency(0, "EUR");
 
