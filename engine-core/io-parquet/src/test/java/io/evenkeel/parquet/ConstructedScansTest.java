@@ -10,8 +10,10 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.Condition;
 import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +106,33 @@ final class ConstructedScansTest {
                                     Condition.column("id").atMost(776))
                             .count())
                     .isEqualTo(777);
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // the array is the point of the test
+    record Amounts(long[] amounts) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // the array is the point of the test
+    record Cents(long[] amounts) {
+        Cents {
+            Arrays.setAll(amounts, i -> 100 * amounts[i]);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARQUET", "JSON"})
+    void aConstructorThatModifiesAnArrayGetsTheStoredOne(FileFormat format) {
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            Dataset<Amounts> ones = session.range(0, 3_000)
+                    .coalesce(1)
+                    .map(row -> new Amounts(
+                            LongStream.generate(() -> 1).limit(1_000).toArray()));
+            format.write(ones, Amounts.class, path());
+
+            assertThat(format.read(session, Cents.class, path())
+                            .map(row -> row.amounts()[999])
+                            .countByValue())
+                    .isEqualTo(Map.of(100L, 3_000L));
         }
     }
 

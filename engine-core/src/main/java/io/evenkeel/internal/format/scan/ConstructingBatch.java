@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -58,9 +59,11 @@ final class ConstructingBatch extends ScanBatch {
     /** Creates a row, and adds it to the piece if that has room. Returns false if the row was rejected. */
     private boolean construct(int position) {
         try {
-            Object row = rowClass.construct((Object[]) vectors.value(position));
-            if (!isPieceFull()) {
-                addToPiece(row);
+            Object[] values = (Object[]) vectors.value(position);
+            if (isPieceFull()) {
+                Object unused = rowClass.construct(ValueCopier.copy(values)); // it may modify them, and runs again
+            } else {
+                addToPiece(rowClass.construct(values));
             }
             return true;
         } catch (RowCreationException e) {

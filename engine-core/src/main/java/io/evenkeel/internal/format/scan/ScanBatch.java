@@ -193,7 +193,7 @@ public sealed class ScanBatch permits ConstructingBatch {
 
     /** Returns how many more rows fit. */
     public int room() {
-        return capacity - size;
+        return Math.max(0, capacity - size);
     }
 
     /**
