@@ -20,7 +20,11 @@ import java.util.function.Function;
 /** The options that specify an input's format where detection fails or is wrong. Stateless. */
 public final class InputFlags {
 
+    private static final String COMPRESSION = "--compression";
+
+    /** The deprecated alias of {@link #COMPRESSION}. */
     private static final String PACKING = "--packing";
+
     private static final String CHARSET = "--charset";
     private static final String MALFORMED = "--malformed";
     private static final String FORMAT = "--format";
@@ -37,20 +41,20 @@ public final class InputFlags {
     private static final String BAD_ROWS = "--bad-rows";
     private static final String SHORT_ROWS = "--short-rows";
 
-    private static final Set<String> OF_TEXT = Set.of(PACKING, CHARSET, MALFORMED);
+    private static final Set<String> OF_TEXT = Set.of(COMPRESSION, PACKING, CHARSET, MALFORMED);
 
     /** The help on the options for text input. */
     public static final String TEXT_USAGE = """
             The charset and compression of each input file are detected; these flags override that:
               --charset NAME       such as windows-1252
-              --packing NAME       such as gzip, or none
+              --compression NAME   such as gzip, or none
               --malformed WHAT     handling of invalid bytes: replace, keep or refuse""";
 
     /** The help on the options for table input. */
     public static final String TABLE_USAGE = """
             Inputs are CSV or JSON lines. The format of each file is detected; if a file is ambiguous, or detection is
             wrong, use these flags:
-              --format csv|json    --charset NAME, such as windows-1252     --packing NAME, such as gzip, or none
+              --format csv|json    --charset NAME, such as windows-1252     --compression NAME, such as gzip, or none
               --separator CHAR     or tab                                   --quote CHAR, or none
               --escape CHAR        escapes quotes inside a field            --decimal CHAR, the decimal separator
               --skip-lines N       lines above the header                   --header yes|no
@@ -92,39 +96,39 @@ public final class InputFlags {
     /** Returns a reader of lines. */
     public static TextReader text(EngineSession session, String path, Arguments arguments) {
         TextReader reader = session.text(path);
-        reader = said(reader, arguments, CHARSET, InputFlags::charset, TextReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, TextReader::compression);
-        return said(reader, arguments, MALFORMED, InputFlags::malformed, TextReader::malformed);
+        reader = withOption(reader, arguments, CHARSET, InputFlags::charset, TextReader::charset);
+        reader = withCompression(reader, arguments, TextReader::compression);
+        return withOption(reader, arguments, MALFORMED, InputFlags::malformed, TextReader::malformed);
     }
 
     /** Returns a reader of JSON lines. */
     public static JsonReader json(EngineSession session, String path, Arguments arguments) {
         JsonReader reader = session.json(path);
-        reader = said(reader, arguments, CHARSET, InputFlags::charset, JsonReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, JsonReader::compression);
-        reader = said(reader, arguments, MALFORMED, InputFlags::malformed, JsonReader::malformed);
+        reader = withOption(reader, arguments, CHARSET, InputFlags::charset, JsonReader::charset);
+        reader = withCompression(reader, arguments, JsonReader::compression);
+        reader = withOption(reader, arguments, MALFORMED, InputFlags::malformed, JsonReader::malformed);
         return skipsBadRows(arguments) ? reader.skipBadRows() : reader;
     }
 
     /** Returns a CSV reader. */
     public static CsvReader csv(EngineSession session, String path, Arguments arguments) {
         CsvReader reader = session.csv(path);
-        reader = said(reader, arguments, CHARSET, InputFlags::charset, CsvReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, CsvReader::compression);
-        reader = said(reader, arguments, MALFORMED, InputFlags::malformed, CsvReader::malformed);
-        reader = said(reader, arguments, SEPARATOR, text -> character(SEPARATOR, text), CsvReader::separator);
-        reader = said(
+        reader = withOption(reader, arguments, CHARSET, InputFlags::charset, CsvReader::charset);
+        reader = withCompression(reader, arguments, CsvReader::compression);
+        reader = withOption(reader, arguments, MALFORMED, InputFlags::malformed, CsvReader::malformed);
+        reader = withOption(reader, arguments, SEPARATOR, text -> character(SEPARATOR, text), CsvReader::separator);
+        reader = withOption(
                 reader,
                 arguments,
                 QUOTE,
                 InputFlags::quote,
                 (csv, quote) -> quote.map(csv::quote).orElseGet(csv::withoutQuotes));
-        reader = said(reader, arguments, ESCAPE, text -> character(ESCAPE, text), CsvReader::escape);
-        reader = said(reader, arguments, COMMENT, text -> character(COMMENT, text), CsvReader::comment);
-        reader = said(reader, arguments, SKIP_LINES, text -> lines(SKIP_LINES, text), CsvReader::skipLines);
-        reader = said(reader, arguments, SKIP_LAST, text -> lines(SKIP_LAST, text), CsvReader::skipLastLines);
-        reader = said(reader, arguments, NULL, word -> word, CsvReader::nullWord);
-        reader = said(reader, arguments, DECIMAL, text -> character(DECIMAL, text), CsvReader::decimalMark);
+        reader = withOption(reader, arguments, ESCAPE, text -> character(ESCAPE, text), CsvReader::escape);
+        reader = withOption(reader, arguments, COMMENT, text -> character(COMMENT, text), CsvReader::comment);
+        reader = withOption(reader, arguments, SKIP_LINES, text -> lines(SKIP_LINES, text), CsvReader::skipLines);
+        reader = withOption(reader, arguments, SKIP_LAST, text -> lines(SKIP_LAST, text), CsvReader::skipLastLines);
+        reader = withOption(reader, arguments, NULL, word -> word, CsvReader::nullWord);
+        reader = withOption(reader, arguments, DECIMAL, text -> character(DECIMAL, text), CsvReader::decimalMark);
         reader = choice(arguments, HEADER, "yes", "no").equals("no") ? reader.withoutHeader() : reader;
         reader = choice(arguments, SHORT_ROWS, "fail", "fill").equals("fill") ? reader.fillShortRows() : reader;
         reader = choice(arguments, COLUMNS, "all", "same").equals("same") ? reader.sameColumns() : reader;
@@ -143,7 +147,7 @@ public final class InputFlags {
     }
 
     /** Returns the reader with an option applied, if that option is set. */
-    private static <R, V> R said(
+    private static <R, V> R withOption(
             R reader, Arguments arguments, String option, Function<String, V> value, BiFunction<R, V, R> change) {
         String text = arguments.options().get(option);
         return text == null ? reader : change.apply(reader, value.apply(text));
@@ -166,8 +170,9 @@ public final class InputFlags {
         }
     }
 
-    private static Packing packing(String name) {
-        return constant(PACKING, name, Packing.values());
+    private static <R> R withCompression(R reader, Arguments arguments, BiFunction<R, Packing, R> change) {
+        String option = arguments.options().containsKey(COMPRESSION) ? COMPRESSION : PACKING;
+        return withOption(reader, arguments, option, name -> constant(option, name, Packing.values()), change);
     }
 
     private static Malformed malformed(String name) {
