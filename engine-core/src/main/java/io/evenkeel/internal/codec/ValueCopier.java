@@ -95,6 +95,13 @@ public final class ValueCopier {
         return isScalar(argument) || result != argument ? result : copy(result);
     }
 
+    /** Returns whether a value may have mutable parts, as far as its class shows. */
+    public static boolean mayChange(@Nullable Object value) {
+        return value != null
+                && !isScalar(value)
+                && CopyStrategy.of(value.getClass()).kind() != CopyStrategy.Kind.SHARED;
+    }
+
     private static boolean isScalar(@Nullable Object value) {
         return value instanceof Long || value instanceof Integer || value instanceof Double || value instanceof String;
     }

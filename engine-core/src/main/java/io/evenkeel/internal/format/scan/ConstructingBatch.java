@@ -13,6 +13,9 @@ import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,9 @@ final class ConstructingBatch extends ScanBatch {
     private final RowClass rowClass;
     private final RecordLoops objectLoops;
     private final VectorWriter objects;
+
+    /** Rows of later pieces, by position, that are not created again because their constructor may have modified a value. */
+    private final Map<Integer, Object> retained = new HashMap<>();
 
     /** The positions in the batch of the rows that {@link #objects} holds. */
     private int pieceStart;
@@ -60,10 +66,11 @@ final class ConstructingBatch extends ScanBatch {
     private boolean construct(int position) {
         try {
             Object[] values = (Object[]) vectors.value(position);
-            if (isPieceFull()) {
-                Object unused = rowClass.construct(ValueCopier.copy(values)); // it may modify them, and runs again
-            } else {
-                addToPiece(rowClass.construct(values));
+            Object row = rowClass.construct(values);
+            if (!isPieceFull()) {
+                addToPiece(row);
+            } else if (Arrays.stream(values).anyMatch(ValueCopier::mayChange)) {
+                retained.put(position, row);
             }
             return true;
         } catch (RowCreationException e) {
@@ -115,7 +122,10 @@ final class ConstructingBatch extends ScanBatch {
         }
         pieceStart = pieceEnd;
         while (pieceEnd < size() && !isPieceFull()) {
-            if (!construct(pieceEnd)) {
+            Object row = retained.remove(pieceEnd);
+            if (row != null) {
+                addToPiece(row);
+            } else if (!construct(pieceEnd)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         rowClass.title() + " rejects values that it has accepted before",
