@@ -18,6 +18,7 @@ public final class IteratorRecords<T> implements Records<T> {
 
     private Iterator<? extends T> rows;
     private Closeable source;
+    private boolean hasEnded;
 
     /** Creates rows without a source to close. */
     public IteratorRecords(Iterator<? extends T> rows) {
@@ -32,7 +33,7 @@ public final class IteratorRecords<T> implements Records<T> {
 
     @Override
     public boolean tryAdvance(Sink<? super T> sink) throws Exception {
-        if (!rows.hasNext()) {
+        if (!hasNext()) {
             return false;
         }
         sink.accept(rows.next());
@@ -41,12 +42,20 @@ public final class IteratorRecords<T> implements Records<T> {
 
     @Override
     public boolean forEachRemaining(Sink<? super T> sink) throws Exception {
-        while (rows.hasNext()) {
+        while (hasNext()) {
             if (!sink.accept(rows.next())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Never asks an iterator that has ended: it may have closed its resource, or start again. */
+    private boolean hasNext() {
+        if (!hasEnded && !rows.hasNext()) {
+            hasEnded = true;
+        }
+        return !hasEnded;
     }
 
     @Override

@@ -88,4 +88,27 @@ class IteratorRecordsTest extends RecordsContract<Integer> {
         records.close();
         assertThat(records.tryAdvance(row -> true)).as("rows after closing").isFalse();
     }
+
+    @Test
+    void anIteratorIsNotAskedAgainAfterItsEnd() throws Exception {
+        Iterator<Boolean> answers = List.of(true, false, true, false).iterator();
+        Records<String> restarting = new IteratorRecords<>(new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return answers.next();
+            }
+
+            @Override
+            public String next() {
+                return "row";
+            }
+        });
+        List<String> rows = new ArrayList<>();
+
+        restarting.forEachRemaining(rows::add);
+        restarting.forEachRemaining(rows::add);
+
+        assertThat(restarting.tryAdvance(rows::add)).isFalse();
+        assertThat(rows).containsExactly("row");
+    }
 }
