@@ -131,6 +131,7 @@ public final class BlockStore implements CachedBlocks {
         Records<Object> rows = source.open();
         try {
             if (isTemporary) {
+                unwritable.remove(id); // its readers must all get the same rows, so it is written or the job fails
                 TemporaryRows temporary = TemporaryRows.of(rows, codecs);
                 StorageLevel chosen = temporary.areSerializable() ? level : StorageLevel.MEMORY_ONLY;
                 return new BlockWriter(this, id, chosen, reader, check).keep(temporary);

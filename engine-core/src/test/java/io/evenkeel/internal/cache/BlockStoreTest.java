@@ -223,6 +223,24 @@ class BlockStoreTest {
     }
 
     @Test
+    void aTemporaryBlockThatCannotBeWrittenFailsEveryAttempt() throws Exception {
+        FaultyBlockFiles files = new FaultyBlockFiles(new LocalBlockFiles(), 3, 1000, FaultyBlockFiles.Effect.DONE);
+        BlockId.DatasetBlock id = block(1, 0);
+        try (BlockStore store = store(files)) {
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatThrownBy(() -> store.readOrKeep(
+                                id,
+                                StorageLevel.DISK_ONLY,
+                                true,
+                                attempt(0),
+                                () -> {},
+                                () -> new IteratorRecords<>(rows(id, 200).iterator())))
+                        .isInstanceOfAny(IOException.class, EngineException.class);
+            }
+        }
+    }
+
+    @Test
     void whatIsNotPublishedBelongsToItsAttempt() throws Exception {
         try (BlockStore store = store(new LocalBlockFiles())) {
             BlockId.DatasetBlock id = block(1, 0);
