@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import javax.imageio.ImageIO;
 
 /**
- * A browser without a window, which draws pages into a directory for people to look at. {@code -Devenkeel.chromium=PATH} says
+ * A browser without a window, which draws pages into a directory for people to look at. {@code -Devenkeel.test.chromium=PATH} says
  * where it is. Immutable.
  */
 public record Chromium(Path directory) {
 
-    private static final Path CHROMIUM = Path.of(System.getProperty("evenkeel.chromium", "/usr/bin/chromium"));
+    private static final Path CHROMIUM = Path.of(System.getProperty("evenkeel.test.chromium", "/usr/bin/chromium"));
     /** A window can't be as narrow as a phone, a frame in it can. */
     private static final int NARROWEST = 600;
 

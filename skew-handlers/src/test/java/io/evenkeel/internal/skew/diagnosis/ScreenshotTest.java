@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Draws the page with a browser, light and dark, at the width of a phone, a tablet and a screen, into {@code
- * target/screenshots}, for people to look at. Needs Chromium; {@code -Devenkeel.chromium=PATH} says where it is.
+ * target/screenshots}, for people to look at. Needs Chromium; {@code -Devenkeel.test.chromium=PATH} says where it is.
  */
 @Tag("screenshots")
 class ScreenshotTest {

@@ -44,7 +44,7 @@ class SharedLogsTest {
             "spark-4.2/sql-skewed-join-noaqe.gz");
 
     private static final Path LOGS = Path.of(System.getProperty(
-            "evenkeel.shared.logs",
+            "evenkeel.test.logs",
             Path.of(System.getProperty("evenkeel.root", "."), "..", "shared", "eventlogs")
                     .toString()));
 

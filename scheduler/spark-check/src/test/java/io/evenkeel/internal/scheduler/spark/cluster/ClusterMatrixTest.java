@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs {@link ClusterProgram} on the oldest and the newest supported Spark, with every pair of the settings that clusters
- * commonly have. {@code -Devenkeel.cluster.plans} is the number of random plans for each row of the matrix, and
- * {@code -Devenkeel.cluster.rows=0,3} selects rows.
+ * commonly have. {@code -Devenkeel.test.cluster.plans} is the number of random plans for each row of the matrix, and
+ * {@code -Devenkeel.test.cluster.rows=0,3} selects rows.
  */
 class ClusterMatrixTest {
 
@@ -44,8 +44,8 @@ class ClusterMatrixTest {
             Set.of(Option.SHUFFLE_SERVICE, Option.DYNAMIC_ALLOCATION, Option.SPECULATION, Option.CLUSTER_MODE));
 
     private static final String SMALL_JVM = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
-    private static final String SELECTED = System.getProperty("evenkeel.cluster.rows", "0,1,2,3,4,5");
-    private static final int PLANS = Integer.getInteger("evenkeel.cluster.plans", 10);
+    private static final String SELECTED = System.getProperty("evenkeel.test.cluster.rows", "0,1,2,3,4,5");
+    private static final int PLANS = Integer.getInteger("evenkeel.test.cluster.plans", 10);
 
     @Test
     void theRowsCoverAllPairs() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures workloads of {@code perf} on a cluster, and checks that all engines compute the same result. The system properties
- * {@code evenkeel.cluster.workloads}, {@code .engines} and {@code .settings} are lists separated by commas; the last has Spark
+ * {@code evenkeel.test.cluster.workloads}, {@code .engines} and {@code .settings} are lists separated by commas; the last has Spark
  * settings as {@code key=value}.
  */
 @Tag("spark-speed")
@@ -34,7 +34,7 @@ class ClusterSpeedTest {
     private static final Pattern RESULT = Pattern.compile("(\"result_rows\":\\d+,\"result_hash\":\"\\w+\")");
 
     private static List<String> property(String name, String otherwise) {
-        return Stream.of(System.getProperty("evenkeel.cluster." + name, otherwise)
+        return Stream.of(System.getProperty("evenkeel.test.cluster." + name, otherwise)
                         .split(",", -1))
                 .filter(entry -> !entry.isEmpty())
                 .toList();
