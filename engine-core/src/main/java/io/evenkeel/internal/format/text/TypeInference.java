@@ -56,6 +56,9 @@ public final class TypeInference {
     /** The digits that the values need as decimals. */
     private DecimalType decimalDigits = new DecimalType(0, 0);
 
+    /** An integer of up to this many digits changes nothing: only numeric types are left, and they have read such a one. */
+    private int provenDigits;
+
     /** Starts with the candidates in order of preference. */
     public TypeInference(List<Class<?>> candidates) {
         this.candidates = new ArrayList<>(candidates);
@@ -80,8 +83,15 @@ public final class TypeInference {
      * @param spellings how the column is written if it is read as a class
      */
     public void add(String text, Function<Class<?>, ValueSpelling> spellings) {
+        int digits = integerDigits(text);
+        if (digits > 0 && digits <= provenDigits) {
+            return;
+        }
         hasEvidence |= !isNotFinite(text);
         candidates.removeIf(type -> !reads(type, text, spellings.apply(type)));
+        if (digits > 0 && digits <= EXACT_DOUBLE_DIGITS && NUMBERS.containsAll(candidates)) {
+            provenDigits = digits;
+        }
     }
 
     /** Adds a JSON string, which is a date or time only in its {@linkplain CanonicalTimes canonical form}. */

@@ -2,11 +2,13 @@ package io.evenkeel.internal.format.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class TypeInferenceTest {
@@ -31,6 +33,35 @@ final class TypeInferenceTest {
                 }
             }
         }
+    }
+
+    @Test
+    void skippingShortIntegersDoesNotChangeTheType() {
+        List<String> values = List.of(
+                "0",
+                "-0",
+                "7",
+                "007",
+                "-42",
+                "999999999999999",
+                "9007199254740993",
+                "1".repeat(25),
+                "0.5",
+                "NaN",
+                "1e3",
+                "0." + "3".repeat(25));
+        Seeds.each("TypeInferenceTest", 300, seed -> {
+            TypeInference together = TypeInference.ofText();
+            TypeInference merged = TypeInference.ofText();
+            new Random(seed).ints(4, 0, values.size()).mapToObj(values::get).forEach(text -> {
+                together.add(text, type -> ValueSpelling.USUAL);
+                TypeInference alone = TypeInference.ofText();
+                alone.add(text, type -> ValueSpelling.USUAL);
+                merged.addAll(alone);
+            });
+
+            assertThat(together.type()).isEqualTo(merged.type());
+        });
     }
 
     @Test
