@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -133,6 +134,33 @@ final class ConstructedScansTest {
                             .map(row -> row.amounts()[999])
                             .countByValue())
                     .isEqualTo(Map.of(100L, 3_000L));
+        }
+    }
+
+    record Tagged(String text, List<String> tags) {}
+
+    record InflatedTagged(String text, List<String> tags) {
+        static final AtomicLong CREATED = new AtomicLong();
+
+        InflatedTagged {
+            CREATED.incrementAndGet();
+            text = text.repeat(20_000);
+        }
+    }
+
+    /** A row that is created twice was not held in between. */
+    @Test
+    void inflatedRowsWithListsAreNotHeldForLaterPieces() {
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            Dataset<Tagged> rows = session.range(0, 1_000).coalesce(1).map(row -> new Tagged("x", List.of("tag")));
+            FileFormat.PARQUET.write(rows, Tagged.class, path());
+
+            assertThat(FileFormat.PARQUET
+                            .read(session, InflatedTagged.class, path())
+                            .map(row -> row.text().length())
+                            .countByValue())
+                    .isEqualTo(Map.of(20_000, 1_000L));
+            assertThat(InflatedTagged.CREATED.get()).isGreaterThan(1_500);
         }
     }
 

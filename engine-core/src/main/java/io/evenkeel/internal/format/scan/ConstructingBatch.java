@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
@@ -11,10 +12,12 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * to one thread.
  */
 final class ConstructingBatch extends ScanBatch {
+    /** The class of the unmodifiable lists that scans create. */
+    private static final Class<?> SCANNED_LIST =
+            Dictionary.list(position -> null, 0, 0).getClass();
+
     private final RowClass rowClass;
     private final RecordLoops objectLoops;
     private final VectorWriter objects;
@@ -69,7 +76,7 @@ final class ConstructingBatch extends ScanBatch {
             Object row = rowClass.construct(values);
             if (!isPieceFull()) {
                 addToPiece(row);
-            } else if (Arrays.stream(values).anyMatch(ValueCopier::mayChange)) {
+            } else if (Arrays.stream(values).anyMatch(ConstructingBatch::mayChange)) {
                 retained.put(position, row);
             }
             return true;
@@ -77,6 +84,17 @@ final class ConstructingBatch extends ScanBatch {
             rejection = e;
             return false;
         }
+    }
+
+    private static boolean mayChange(@Nullable Object value) {
+        if (!ValueCopier.mayChange(value)) {
+            return false;
+        } else if (value instanceof Record record) {
+            return RecordShape.of(record.getClass()).components().stream()
+                    .anyMatch(part -> mayChange(part.valueOf(record)));
+        }
+        return !(value instanceof List<?> list && list.getClass() == SCANNED_LIST)
+                || list.stream().anyMatch(ConstructingBatch::mayChange);
     }
 
     @Override
