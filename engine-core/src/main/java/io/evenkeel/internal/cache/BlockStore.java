@@ -131,10 +131,10 @@ public final class BlockStore implements CachedBlocks {
         Records<Object> rows = source.open();
         try {
             if (isTemporary) {
-                unwritable.remove(id); // its readers must all get the same rows, so it is written or the job fails
                 TemporaryRows temporary = TemporaryRows.of(rows, codecs);
-                StorageLevel chosen = temporary.areSerializable() ? level : StorageLevel.MEMORY_ONLY;
-                return new BlockWriter(this, id, chosen, reader, check).keep(temporary);
+                return temporary.areSerializable()
+                        ? new BlockWriter(this, id, level, reader, check).keepOnDiskOrFail(temporary)
+                        : new BlockWriter(this, id, StorageLevel.MEMORY_ONLY, reader, check).keep(temporary);
             }
             Records<Object> kept = new BlockWriter(this, id, level, reader, check).keep(rows);
             if (level.copies() > 1) {

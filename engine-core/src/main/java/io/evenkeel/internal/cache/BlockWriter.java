@@ -39,9 +39,12 @@ final class BlockWriter {
         } else if (level.usesMemory()) {
             return keepChunks(rows);
         }
-        return store.canWrite(id)
-                ? onDisk(rows, List.of(), new BatchSerializer(codecs, store.chunkBytes(), check))
-                : rows;
+        return store.canWrite(id) ? keepOnDiskOrFail(rows) : rows;
+    }
+
+    /** Writes the rows to disk even if an earlier attempt could not, for readers that must all get the same rows. */
+    Records<Object> keepOnDiskOrFail(Records<Object> rows) throws Exception {
+        return onDisk(rows, List.of(), new BatchSerializer(codecs, store.chunkBytes(), check));
     }
 
     private Records<Object> keepObjects(Records<Object> rows) throws Exception {
@@ -53,9 +56,7 @@ final class BlockWriter {
                 return store.add(new StoredBlock(id, level, producer, unroll.finish(), null));
             }
             Records<Object> all = new ConcatenatedRows(unroll.view(), rows);
-            return level.usesDisk() && store.canWrite(id)
-                    ? onDisk(all, List.of(), new BatchSerializer(codecs, store.chunkBytes(), check))
-                    : all;
+            return level.usesDisk() && store.canWrite(id) ? keepOnDiskOrFail(all) : all;
         } catch (Throwable e) {
             unroll.close();
             throw e;

@@ -130,7 +130,12 @@ public final class Materializations {
 
     private PlanNode filled(CallSite site, PlanNode rows, Lifetime lifetime) {
         CacheNode cached = register(factory.cache(site, rows, StorageLevel.DISK_ONLY), lifetime);
-        return fillTemporary(cached) ? cached : rows;
+        try {
+            return fillTemporary(cached) ? cached : rows;
+        } catch (EngineException e) {
+            release(cached);
+            throw e;
+        }
     }
 
     /** Returns whether a node is a temporary cache that has not been removed. */
@@ -243,10 +248,10 @@ public final class Materializations {
             fill(cached);
             return true;
         } catch (EngineException e) {
-            release(cached);
             if (e.code() != ErrorCode.VALUE_NOT_SERIALIZABLE) {
-                throw e;
+                throw e; // the next action fills it again
             }
+            release(cached);
             return false;
         }
     }

@@ -535,4 +535,21 @@ class CallCountsTest {
             }
         }
     }
+
+    @Test
+    void aCartesianProductStillCopiesItsInputAfterAFailedAction() {
+        CALLS.set(-1_000);
+        Dataset<Long> numbered = session.range(0, 10).map(n -> {
+            long call = CALLS.incrementAndGet();
+            if (call < 0) {
+                throw new IllegalStateException("the service is down");
+            }
+            return call;
+        });
+        Dataset<Pair<Long, Long>> pairs = numbered.cartesian(session.range(0, 4).repartition(4));
+        assertThatThrownBy(pairs::count).hasStackTraceContaining("the service is down");
+        CALLS.set(0);
+
+        assertThat(pairs.collect().stream().map(Pair::key).distinct()).hasSize(10);
+    }
 }
