@@ -23,7 +23,7 @@ final class Lookup {
 
     private Lookup() {}
 
-    /** Broadcasts the key, which encodes it as a shuffle does: a pair or a record need not be serializable. */
+    /** Broadcasts the key, which encodes it as a shuffle does: a record need not be serializable. */
     static <K, V> List<V> of(KeyedDataset<K, V> rows, CallSite site, K key) {
         Broadcast<K> wanted = rows.session.broadcast(key);
         TreeMap<PartitionIndex, List<Pair<K, V>>> parts = new TreeMap<>();

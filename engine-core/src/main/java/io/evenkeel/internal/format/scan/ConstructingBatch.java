@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * values, so it runs for every row, on all its columns. The pipeline gets one column, of the row objects.
  *
  * <p>A row can be far larger than its stored values, so a batch is delivered in pieces of limited size. The rows beyond the
- * first piece are created twice: to find a rejected one while the reader knows its location, and for their piece. Confined
- * to one thread.
+ * first piece are created twice: to find a rejected one while the reader knows its location, and for their piece. Rows with
+ * mutable values are held instead, whatever their size. Confined to one thread.
  */
 final class ConstructingBatch extends ScanBatch {
     /** The class of the unmodifiable lists that scans create. */
