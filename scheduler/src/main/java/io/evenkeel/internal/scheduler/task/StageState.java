@@ -24,7 +24,9 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
     private final Set<JobId> jobs = new LinkedHashSet<>();
     private final List<TaskSet> closed = new ArrayList<>();
     private @Nullable TaskSet active;
-    private int fetchFailures;
+
+    /** For each of its consecutive fetch failures, the executor whose output could not be read. */
+    private final List<ExecutorId> fetchFailures = new ArrayList<>();
 
     /** Inputs that were retained on an executor on which others could not be read. */
     private final Set<Map.Entry<ShuffleId, ExecutorId>> suspects = new HashSet<>();
@@ -118,8 +120,14 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         return late;
     }
 
-    int countFetchFailure() {
-        return ++fetchFailures;
+    int countFetchFailure(ExecutorId unreadable) {
+        fetchFailures.add(unreadable);
+        return fetchFailures.size();
+    }
+
+    /** Stops counting the fetch failures that the loss of an executor explains. */
+    void discountFetchFailures(ExecutorId lost) {
+        fetchFailures.removeIf(lost::equals);
     }
 
     void suspect(ShuffleId input, ExecutorId executor) {
@@ -132,7 +140,7 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
 
     void resetFetchFailures() {
         suspects.clear();
-        fetchFailures = 0;
+        fetchFailures.clear();
     }
 
     @Override

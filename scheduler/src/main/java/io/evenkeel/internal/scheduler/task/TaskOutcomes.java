@@ -212,8 +212,8 @@ final class TaskOutcomes {
      * Marks the unreadable output as lost, and restarts the stage when it is recomputed. When that happens to a stage a
      * second time in a row, all its inputs on that executor are marked as lost: a dead disk would otherwise cost a
      * stage attempt per file or shuffle. Other inputs whose rows may move are retained, because recomputing them can
-     * fail the job. If they are unreadable too, that failure does not count. Nor does a loss that was known from the
-     * loss of the executor.
+     * fail the job. If they are unreadable too, that failure does not count. Nor does one that the loss of the
+     * executor explains, whichever of the two is reported first.
      */
     private void fetchFailed(RunningAttempt run, TaskFailure.FetchFailure failure) {
         ShuffleId shuffle = failure.shuffle();
@@ -234,7 +234,7 @@ final class TaskOutcomes {
             unreadable(shuffle, failure.mapExecutor());
             return;
         }
-        int failures = stage.countFetchFailure();
+        int failures = stage.countFetchFailure(failure.mapExecutor());
         if (failures > 1) {
             for (ShuffleId input : stage.spec().inputs()) {
                 if (!input.equals(shuffle)
@@ -278,6 +278,7 @@ final class TaskOutcomes {
             return;
         }
         tasks.lost(executor);
+        dag.stages().forEach(stage -> stage.discountFetchFailures(executor));
         tasks.endAll(executor).forEach(this::release);
         tracker.unregister(executor).forEach(this::lost);
     }

@@ -102,6 +102,20 @@ final class RecoveryTest {
         assertThat(script.core().isIdle()).isTrue();
     }
 
+    @Test
+    void fetchFailuresStopCountingWhenTheirExecutorTurnsOutToBeLost() {
+        Script script = new Script(new SchedulingSettings(4, 2, false, 1.5, 0.75))
+                .executors(1, "a")
+                .stage(1, 1, DETERMINATE);
+        script.submit(1, 1, 1).succeed("s1.0-p0.0").cannotRead("s101.0-p0.0", "s1.0-p0.0");
+        script.lose("a").executors(1, "b").succeed("s1.1-p0.1");
+        script.cannotRead("s101.1-p0.0", "s1.1-p0.1");
+        assertThat(script.failedJobs()).isEmpty();
+        script.succeed("s1.2-p0.0").executors(1, "c").lose("c");
+        script.cannotRead("s101.2-p0.0", "s1.2-p0.0");
+        assertThat(script.failedJobs()).hasSize(1);
+    }
+
     /** SPARK-17644. */
     @Test
     void aJobAfterAnAbortedOneStillRecovers() {
