@@ -369,7 +369,7 @@ public final class EngineSession implements AutoCloseable {
      */
     CacheNode lazyCache(CallSite site, PlanNode input, StorageLevel level) {
         releaseWhatHasGone();
-        CacheNode node = new CacheNode(newNode(), site, input, level, CacheNode.Kind.TEMPORARY);
+        CacheNode node = new CacheNode(newNode(), site, input, level, CacheNode.Kind.SHARED);
         announce(node);
         caches.track(optimizer.caches().registerTemporary(node), node.id());
         return node;

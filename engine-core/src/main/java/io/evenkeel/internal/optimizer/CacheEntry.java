@@ -18,13 +18,13 @@ final class CacheEntry {
     private final NodeId id;
     private final CallSite site;
     private final StorageLevel level;
-    private final boolean isTemporary;
+    private final CacheNode.Kind kind;
     private final WeakReference<CacheNode> declared;
     private WeakReference<@Nullable CacheNode> planned = new WeakReference<>(null);
     private boolean isActive;
 
-    CacheEntry(CacheNode node, boolean isTemporary) {
-        this.isTemporary = isTemporary;
+    CacheEntry(CacheNode node) {
+        this.kind = node.kind();
         this.id = node.id();
         this.site = node.callSite();
         this.level = node.level();
@@ -42,7 +42,7 @@ final class CacheEntry {
 
     /** Returns whether the engine created the cache, and not the program. */
     boolean isTemporary() {
-        return isTemporary;
+        return kind != CacheNode.Kind.PERSISTED;
     }
 
     /** Returns false after {@code unpersist}. */
@@ -57,10 +57,7 @@ final class CacheEntry {
     /** Returns a cache node of this entry on an input. */
     CacheNode nodeOn(PlanNode input) {
         CacheNode node = declared.get();
-        return node != null && node.input().equals(input)
-                ? node
-                : new CacheNode(
-                        id, site, input, level, isTemporary ? CacheNode.Kind.TEMPORARY : CacheNode.Kind.PERSISTED);
+        return node != null && node.input().equals(input) ? node : new CacheNode(id, site, input, level, kind);
     }
 
     /** Returns the node that jobs run, if any plan still has it. A plan must not contain two nodes with one id. */

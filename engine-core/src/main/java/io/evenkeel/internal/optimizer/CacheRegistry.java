@@ -61,7 +61,7 @@ public final class CacheRegistry {
      * @return an object that stays reachable for as long as a plan can read the cached rows
      */
     public synchronized Object register(CacheNode node) {
-        CacheEntry entry = new CacheEntry(node, false);
+        CacheEntry entry = new CacheEntry(node);
         byCacheNode.put(node, entry);
         List<CacheEntry> entries = byDataset.computeIfAbsent(node.input(), dataset -> new ArrayList<>());
         entries.removeIf(earlier -> !earlier.isActive());
@@ -85,7 +85,7 @@ public final class CacheRegistry {
      * @return an object that stays reachable for as long as a plan can read the cached rows
      */
     public synchronized Object registerTemporary(CacheNode node) {
-        CacheEntry entry = new CacheEntry(node, true);
+        CacheEntry entry = new CacheEntry(node);
         byCacheNode.put(node, entry);
         return entry;
     }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 
 /**
  * Temporary caches for inputs that the engine reads more than once: to sample keys, to count rows, to try a broadcast.
@@ -73,7 +74,7 @@ public final class Materializations {
 
     /** Returns an input of a Cartesian product, whose partitions are each read by several tasks. */
     public PlanNode forCartesian(CallSite site, PlanNode rows) {
-        return isPure(rows, false)
+        return isPure(rows, false) && !readsIndeterminateCache(rows)
                 ? rows
                 : register(factory.lazyCache(site, rows, StorageLevel.DISK_ONLY), Lifetime.OF_DATASET);
     }
@@ -180,7 +181,7 @@ public final class Materializations {
                     || factory.cachedPartitions(cache) == cache.partitions()) {
                 continue;
             }
-            if (isTemporary(cache)) {
+            if (cache.isTemporary()) {
                 fillTemporary(cache);
             } else if (!PlanOrder.of(cache).stream().allMatch(Purity::hasPureFunctions)) {
                 fill(cache);
@@ -271,6 +272,17 @@ public final class Materializations {
             return isStored || caches.isPersisted(node) ? List.of() : node.inputs();
         });
         return recomputed.stream().allMatch(node -> caches.isPersisted(node) || Purity.hasPureFunctions(node));
+    }
+
+    /** Returns whether each task that reads the rows could recompute a lost partition of a cache in its own way. */
+    private boolean readsIndeterminateCache(PlanNode rows) {
+        Predicate<PlanNode> isStable = node -> node.determinism() != Determinism.INDETERMINATE
+                || (node instanceof ReduceNode reduce && !mayBeBroadcast(reduce))
+                || (node instanceof CacheNode cache && cache.forbidsRecomputation());
+        return PlanOrder.of(rows, node -> isStable.test(node) ? List.of() : node.inputs()).stream()
+                .filter(isStable.negate())
+                .anyMatch(node -> node instanceof CacheNode
+                        || factory.optimizer().caches().isPersisted(node));
     }
 
     /** The optimizer may remove the shuffles of such a join. */

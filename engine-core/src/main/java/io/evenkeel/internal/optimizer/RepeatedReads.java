@@ -27,7 +27,9 @@ final class RepeatedReads {
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             int reads = paths.getOrDefault(node, 1);
-            if (node instanceof CacheNode cache && !cache.isReplaceable() && reads >= SEVERAL) {
+            if (node instanceof CacheNode cache
+                    && !cache.isReplaceable()
+                    && (reads >= SEVERAL || (cache.kind() == CacheNode.Kind.SHARED && !cache.equals(plan)))) {
                 shared.add(cache);
             }
             int readsOfInputs = readsOfInputs(node, reads);

@@ -19,6 +19,8 @@ public final class CacheNode extends PlanNode {
 
         /** The engine added it to read an impure input several times. */
         TEMPORARY,
+        /** A temporary cache of which several tasks of a job read each partition. A job of its own fills it first. */
+        SHARED,
         /**
          * The engine added it below a shuffle. Optimizer rules may replace it by a new cache on a rewritten input: only one
          * operation reads it, and nothing depends on which partitions it has.
@@ -47,6 +49,16 @@ public final class CacheNode extends PlanNode {
 
     public boolean isReplaceable() {
         return kind == Kind.REPLACEABLE;
+    }
+
+    /** Returns whether it is {@link Kind#TEMPORARY} or {@link Kind#SHARED}. */
+    public boolean isTemporary() {
+        return kind == Kind.TEMPORARY || kind == Kind.SHARED;
+    }
+
+    /** Returns whether readers must not recompute a lost partition, because other readers would have seen other rows. */
+    public boolean forbidsRecomputation() {
+        return kind == Kind.CHECKPOINT || (kind == Kind.SHARED && determinism() == Determinism.INDETERMINATE);
     }
 
     public Kind kind() {

@@ -126,8 +126,14 @@ public sealed interface Step extends Serializable {
      *
      * @param dataset identifies the cached rows
      * @param isTemporary whether the engine added the cache, and not the program
+     * @param lostMessage the error if the rows are not cached; null if they are computed then
      */
-    record CacheStep(int input, NodeId dataset, StorageLevel level, boolean isTemporary) implements Step {
+    record CacheStep(
+            int input,
+            NodeId dataset,
+            StorageLevel level,
+            boolean isTemporary,
+            @Nullable String lostMessage) implements Step {
 
         @Override
         public NodeId node() {
@@ -146,7 +152,7 @@ public sealed interface Step extends Serializable {
 
         @Override
         public Step moved(IntUnaryOperator places, BitSet kept) {
-            return new CacheStep(places.applyAsInt(input), dataset, level, isTemporary);
+            return new CacheStep(places.applyAsInt(input), dataset, level, isTemporary, lostMessage);
         }
 
         @Override

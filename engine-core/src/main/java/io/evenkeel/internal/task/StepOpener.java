@@ -1,6 +1,8 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Cleanup;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
@@ -208,6 +210,9 @@ final class StepOpener implements Closeable {
                             task.attempt(),
                             task::checkCancelled,
                             () -> {
+                                if (step.lostMessage() != null) {
+                                    throw new EngineException(ErrorCode.INPUT_UNREADABLE, step.lostMessage());
+                                }
                                 isComputed[0] = true;
                                 return new Path(input).open();
                             });

@@ -26,11 +26,13 @@ import java.util.Set;
  */
 final class StageSteps extends PlanFold<Integer> {
 
+    private final PlanNode last;
     private final ExternalCache kept;
     private final List<Step> steps = new ArrayList<>();
     private final Set<ShuffleId> read = new LinkedHashSet<>();
 
-    private StageSteps(ExternalCache kept) {
+    private StageSteps(PlanNode last, ExternalCache kept) {
+        this.last = last;
         this.kept = kept;
     }
 
@@ -40,7 +42,7 @@ final class StageSteps extends PlanFold<Integer> {
      * @param kept the datasets that another engine caches
      */
     static StageSteps upTo(PlanNode last, ExternalCache kept) {
-        StageSteps made = new StageSteps(kept);
+        StageSteps made = new StageSteps(last, kept);
         made.fold(last);
         return made;
     }
@@ -101,8 +103,12 @@ final class StageSteps extends PlanFold<Integer> {
         if (source.isPresent()) {
             return add(new Step.SourceStep(source.get()));
         }
-        return add(
-                new Step.CacheStep(of(node.input()), node.id(), node.level(), node.kind() == CacheNode.Kind.TEMPORARY));
+        // Such a cache is the last node only in the job that fills it.
+        String lostMessage = node.forbidsRecomputation() && !node.equals(last)
+                ? "a partition of the temporary copy for " + node.callSite() + " was lost, and its rows may differ if"
+                        + " they are recomputed. Run the job again, or call checkpoint(directory) on that input."
+                : null;
+        return add(new Step.CacheStep(of(node.input()), node.id(), node.level(), node.isTemporary(), lostMessage));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -185,6 +186,18 @@ class IndeterminateRowsTest {
         loseMapsAfter(before);
         assertThatThrownBy(rows::collect).hasMessageContaining("a local checkpoint was lost");
         checkpoint.unpersist();
+    }
+
+    @Test
+    void theCopyOfRandomIdsForACartesianProductIsNotRecomputed() {
+        Dataset<String> ids = session.range(0, ROWS.size())
+                .map(row -> UUID.randomUUID().toString())
+                .indeterminate()
+                .cartesian(session.range(0, 2).repartition(2))
+                .keys();
+        assertThat(new HashSet<>(ids.collect())).hasSameSizeAs(ROWS);
+        evict(0);
+        assertThatThrownBy(ids::collect).hasMessageContaining("cartesian makes one");
     }
 
     @Test

@@ -51,8 +51,8 @@ final class SparkJob implements Runnable {
             + " you use it again, and checkpoint() instead of cache().";
 
     private static final String LOST_CHECKPOINT = "a partition of a local checkpoint was lost with its executor or"
-            + " removed by unpersist(), and its rows may differ if they are recomputed. checkpoint(directory)"
-            + " survives executor loss.";
+            + " removed by unpersist(), and its rows may differ if they are recomputed. cartesian makes one of an"
+            + " indeterminate input. checkpoint(directory) survives executor loss.";
 
     private static final String CONFLICTING_CHECKPOINT = "a partition of a local checkpoint was stored twice because"
             + " an executor was unreachable for a while, and the copies may differ. Create the checkpoint again, or use"
@@ -191,7 +191,7 @@ final class SparkJob implements Runnable {
         spark.kept().computeIfAbsent(dataset.node().id(), id -> {
             PlannedStage stage = result(dataset.rows());
             CacheNode node = dataset.node();
-            boolean isCheckpoint = node.kind() == CacheNode.Kind.CHECKPOINT;
+            boolean isCheckpoint = node.forbidsRecomputation();
             RDD<byte[]> rows = spark.rdds()
                     .rowsToCache(job.id(), stage, spark.reported().decide(id, stage.spec()), isCheckpoint)
                     .persist(StorageLevels.of(node.level()));
