@@ -48,18 +48,21 @@ record SubtaskPlan(List<Integer> steps, boolean runsOutput, boolean waits, boole
             return Optional.empty();
         }
         StatelessCode code = new StatelessCode(trustsFunctions);
-        List<Integer> steps = candidates.stream()
+        List<Integer> stateless = candidates.stream()
                 .takeWhile(step -> code.accepts(operator(program, step)))
                 .toList();
-        boolean runsOutput = endsInOutput && steps.size() == candidates.size() && accepts(code, program.output());
+        boolean runsOutput = endsInOutput && stateless.size() == candidates.size() && accepts(code, program.output());
+        // A mapMulti may emit one object repeatedly, and copies of its rows would lose the identity of their parts.
+        List<Integer> steps = stateless.stream()
+                .takeWhile(
+                        step -> runsOutput || trustsFunctions || !(operator(program, step) instanceof MapMultiOperator))
+                .toList();
         boolean hasWork =
                 runsOutput || steps.stream().anyMatch(step -> !(operator(program, step) instanceof NameOperator));
         if (!hasWork || (!trustsFunctions && isObservable(program, first, steps, runsOutput, code.waits()))) {
             return Optional.empty();
         }
-        boolean copiesRows =
-                trustsFunctions || steps.stream().anyMatch(step -> operator(program, step) instanceof MapMultiOperator);
-        return Optional.of(new SubtaskPlan(steps, runsOutput, code.waits(), copiesRows));
+        return Optional.of(new SubtaskPlan(steps, runsOutput, code.waits(), trustsFunctions));
     }
 
     @SuppressWarnings("unchecked") // rows have the user's declared types

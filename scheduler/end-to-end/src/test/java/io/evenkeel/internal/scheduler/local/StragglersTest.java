@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -141,6 +143,35 @@ class StragglersTest {
                     .isEqualTo(400);
             assertThat(cluster.events(EngineEvent.TaskEnded.class))
                     .allMatch(ended -> ended.problem().isEmpty());
+        }
+    }
+
+    /** Mutable, and compared by identity. */
+    private static final class Kind {
+        private static final Kind SHARED = new Kind();
+        private static final Set<Kind> KNOWN = Set.of(SHARED);
+
+        @SuppressWarnings("UnusedVariable")
+        private int uses;
+    }
+
+    private record Item(long id, Kind kind) {}
+
+    @Test
+    void rowsOfAMapMultiKeepTheIdentityOfTheirParts() {
+        try (TestCluster cluster = TestCluster.of(1, 4, directory, FORCED)) {
+            Dataset<Item> items = cluster.session().range(0, 1).flatMap(n -> {
+                List<Item> all = new ArrayList<>();
+                for (int id = 0; id < 5000; id++) {
+                    all.add(new Item(id, Kind.SHARED));
+                }
+                return all;
+            });
+            Dataset<Item> known = items.filter(item -> item.id() >= 1000)
+                    .<Item>mapMulti((item, out) -> out.accept(item))
+                    .filter(item -> Kind.KNOWN.contains(item.kind()));
+            assertThat(known.count()).isEqualTo(4000);
+            assertThat(splits(cluster)).isPositive();
         }
     }
 
