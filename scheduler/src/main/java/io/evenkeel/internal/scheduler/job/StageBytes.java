@@ -93,9 +93,13 @@ public final class StageBytes {
         return blocks;
     }
 
-    /** Returns the program's accumulators that the functions of a stage add to. */
-    public List<Accumulator> accumulators(StageId id) {
-        return entry(id).bytes().accumulators();
+    /**
+     * Returns the program's accumulators that the functions of a stage add to; none once the stage is removed. A cancelled
+     * attempt may succeed after that, and its updates do not count.
+     */
+    public synchronized List<Accumulator> accumulators(StageId id) {
+        Entry entry = entries.get(id);
+        return entry == null ? List.of() : entry.bytes().accumulators();
     }
 
     /** Returns a task's numeric accumulator updates, for listeners. */

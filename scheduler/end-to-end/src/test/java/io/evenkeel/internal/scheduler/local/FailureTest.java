@@ -11,6 +11,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,6 +202,30 @@ class FailureTest {
             all.subList(0, 3).forEach(cluster::kill);
             List<Pair<Long, Long>> rows = job.join();
             assertThat(rows).hasSize(1000).allMatch(row -> row.value() == 20);
+        }
+    }
+
+    @Test
+    void anAttemptWithAccumulatorsMaySucceedAfterItsJob() {
+        Switch attempts = fresh("attempts");
+        Switch late = fresh("late");
+        try (TestCluster cluster = TestCluster.of(2, 1, directory, "evenkeel.speculation", "true")) {
+            LongAccumulator partitions = cluster.session().longAccumulator("partitions");
+            cluster.session().range(0, 4).foreachPartition(rows -> {
+                long row = rows.next();
+                rows.forEachRemaining(rest -> {});
+                partitions.add(1);
+                if (row == 3 && attempts.next() == 0) {
+                    late.await();
+                }
+            });
+            late.open();
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(cluster.events(EngineEvent.TaskEnded.class))
+                            .hasSize((int) cluster.events(EngineEvent.TaskStarted.class)
+                                    .count()));
+            assertThat(attempts.count()).isEqualTo(2);
+            assertThat(partitions.value()).isEqualTo(4);
         }
     }
 
