@@ -50,6 +50,11 @@ public final class BatchSerializer {
         return emit();
     }
 
+    /** Returns whether it has taken the last row of its input, which must not be asked again. */
+    boolean hasTakenAll() {
+        return hasEnded;
+    }
+
     /** Returns the rows that it has taken but not passed on. */
     List<SerializedBatch> rest() throws IOException {
         drainBuilder();

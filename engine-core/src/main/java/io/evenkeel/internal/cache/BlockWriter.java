@@ -80,9 +80,13 @@ final class BlockWriter {
             }
             List<SerializedBatch> later = new ArrayList<>(List.of(tooMuch));
             later.addAll(encoder.rest());
-            return new ConcatenatedRows(
-                    DeserializedRows.of(begun, codecs),
-                    new ConcatenatedRows(DeserializedRows.of(new ListedChunks(later), codecs), rows));
+            Records<Object> taken = new ConcatenatedRows(
+                    DeserializedRows.of(begun, codecs), DeserializedRows.of(new ListedChunks(later), codecs));
+            if (encoder.hasTakenAll()) {
+                rows.close();
+                return taken;
+            }
+            return new ConcatenatedRows(taken, rows);
         } catch (Throwable e) {
             unroll.close();
             throw e;
