@@ -60,8 +60,8 @@ final class Checkpoints {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
                     site + ": only " + kept + " of " + node.partitions()
-                            + " partitions could be stored; see the log for the disks that failed"
-                            + " (evenkeel.local.dirs), or use checkpoint(directory)");
+                            + " partitions are stored, because a disk failed (evenkeel.local.dirs) or an executor was"
+                            + " lost; see the log. Try again, or use checkpoint(directory)");
         }
         SourceNode lost = new SourceNode(
                 session.newNode(),

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * A variable that tasks add to and the driver reads. A function that captures it gets an empty copy in each task. The
  * driver merges an attempt's updates when it accepts that attempt, once per partition of a stage, so failed attempts,
- * duplicate attempts and attempts that recompute lost output have no effect. A function that two actions compute adds
- * in both. It adds nothing for rows that are read from a cache.
+ * duplicate attempts and attempts that recompute lost shuffle output have no effect. A function that two actions
+ * compute adds in both. It adds nothing for rows that are read from a cache, but again if the cache has lost them.
  *
  * <p>All accumulators are thread-safe.
  */
