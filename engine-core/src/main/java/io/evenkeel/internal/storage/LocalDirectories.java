@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directories of an executor's files: one of its own under each root, open to its owner only, with hashed
@@ -67,6 +68,17 @@ public final class LocalDirectories implements AutoCloseable {
             throw noneWorks(ROOTS.key() + ": none of the directories can be used: " + roots, problems);
         }
         directories = List.copyOf(made);
+    }
+
+    /** Removes the directories of dead processes. Failures are logged. */
+    public static void removeStale(Configuration configuration) {
+        for (Path root : roots(configuration)) {
+            try {
+                StaleDirectories.removeUnder(root);
+            } catch (IOException e) {
+                LoggerFactory.getLogger(LocalDirectories.class).debug("Cannot clean up {}", root, e);
+            }
+        }
     }
 
     /** Returns the roots that a configuration names. */

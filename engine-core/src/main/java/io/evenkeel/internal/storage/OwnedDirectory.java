@@ -79,19 +79,15 @@ final class OwnedDirectory {
         }
     }
 
-    /** Deletes the directory with all that is in it, then gives up the lock. Idempotent. */
-    void close() {
-        OwnerFile last;
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            last = owner;
+    /** Deletes the directory with all that is in it, then gives up the lock. A concurrent call waits for that. */
+    synchronized void close() {
+        if (closed) {
+            return;
         }
+        closed = true;
         deleteByTwo();
         try {
-            last.close();
+            owner.close();
         } catch (IOException e) {
             log().warn("Cannot close the owner file of {}", path, e);
         }

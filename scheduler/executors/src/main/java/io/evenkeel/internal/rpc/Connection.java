@@ -212,7 +212,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
             } else {
                 answer.complete(given);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (Throwable e) { // an Error too: the caller waits for the reply
             answer.completeExceptionally(e);
         }
     }

@@ -225,6 +225,14 @@ public final class InProcessExecutor implements ExecutorHandle {
     }
 
     private void report(TaskAttemptId attempt, TaskOutcome outcome) {
+        try {
+            deliver(attempt, outcome);
+        } catch (RuntimeException | Error e) {
+            deliver(attempt, new TaskOutcome.Failed(AttemptEnded.undeliverable(attempt, e), null, outcome.metrics()));
+        }
+    }
+
+    private void deliver(TaskAttemptId attempt, TaskOutcome outcome) {
         for (int left = REPORT_TRIES; alive && left > 0; left--) {
             try {
                 FailedAttempt failure = outcome instanceof TaskOutcome.Failed failed ? FailedAttempt.of(failed) : null;

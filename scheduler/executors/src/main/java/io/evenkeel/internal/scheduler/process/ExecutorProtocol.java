@@ -56,6 +56,8 @@ final class ExecutorProtocol {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof EngineException known) {
                 throw new EngineException(known.code(), String.valueOf(known.getMessage()), known);
+            } else if (e.getCause() instanceof OutOfMemoryError error) {
+                throw error;
             }
             throw new EngineException(ErrorCode.INTERNAL, "no answer: " + e.getCause(), e);
         }

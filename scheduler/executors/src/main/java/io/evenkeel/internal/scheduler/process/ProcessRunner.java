@@ -25,6 +25,7 @@ import io.evenkeel.internal.scheduler.driver.AttemptEnded;
 import io.evenkeel.internal.scheduler.driver.DriverRunner;
 import io.evenkeel.internal.scheduler.job.Providers;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
+import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.internal.task.JavaBytes;
 import java.io.IOException;
@@ -53,6 +54,9 @@ import org.slf4j.LoggerFactory;
 public final class ProcessRunner extends DriverRunner {
 
     private static final long LOOK_MILLIS = 1000;
+
+    /** The time that a process may take to start, before its first heartbeat is due. */
+    private static final Duration START_TIME = Duration.ofMinutes(1);
 
     /** The number of consecutive failed starts after which the runner gives up, if no other executor is alive. */
     private static final int MOST_BAD_STARTS = 5;
@@ -167,9 +171,10 @@ public final class ProcessRunner extends DriverRunner {
 
     /** Checks for executors that have missed their heartbeats. */
     private void look() {
-        Duration patience = configuration().get(ProcessSettings.HEARTBEAT_TIMEOUT);
+        Duration timeout = configuration().get(ProcessSettings.HEARTBEAT_TIMEOUT);
         for (RemoteExecutor executor : processes.values()) {
-            if (executor.ready().isDone() && executor.silence().compareTo(patience) > 0) {
+            Duration patience = executor.ready().isDone() ? timeout : timeout.plus(START_TIME);
+            if (executor.silence().compareTo(patience) > 0) {
                 ended(
                         executor,
                         "it has sent no heartbeat for " + patience.toSeconds() + " s ("
@@ -188,7 +193,7 @@ public final class ProcessRunner extends DriverRunner {
     }
 
     /** Removes a failed executor and starts a replacement. */
-    private void ended(RemoteExecutor executor, String how) {
+    void ended(RemoteExecutor executor, String how) {
         synchronized (processes) {
             if (!processes.remove(executor.id(), executor) || isClosing) {
                 return;
@@ -302,7 +307,7 @@ public final class ProcessRunner extends DriverRunner {
         if (failed.thrown() != null) {
             try {
                 return (Throwable) JavaBytes.read(failed.thrown(), loader);
-            } catch (RuntimeException | LinkageError e) {
+            } catch (RuntimeException | LinkageError | StackOverflowError e) {
                 log().debug("the exception of a task can't be read", e);
             }
         }
@@ -334,6 +339,13 @@ public final class ProcessRunner extends DriverRunner {
         processes.values().forEach(executor -> executor.process().destroyForcibly());
         work.shutdownNow();
         environment.close();
+        for (RemoteExecutor executor : processes.values()) {
+            executor.process()
+                    .onExit()
+                    .completeOnTimeout(executor.process(), LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        LocalDirectories.removeStale(configuration()); // a killed process has not removed its own
     }
 
     private static Logger log() {

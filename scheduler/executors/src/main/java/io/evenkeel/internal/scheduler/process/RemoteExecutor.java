@@ -5,6 +5,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.rpc.Endpoint;
@@ -138,7 +139,13 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         if (message instanceof ToDriver.Alive alive) {
             state = alive;
         } else if (message instanceof ToDriver.Ended ended) {
-            ended(ended);
+            try {
+                ended(ended);
+            } catch (RuntimeException | Error e) { // a job waits for the attempt
+                refuse(ended.attempt(), AttemptEnded.undeliverable(ended.attempt(), e));
+            }
+        } else if (message instanceof ToDriver.Broken broken) {
+            runner.ended(this, "it could not handle a message of the driver: " + broken.problem());
         } else if (message instanceof ToDriver.MayCommit ask) {
             runner.mayCommit(ask.attempt(), id, answer);
         } else if (message instanceof ToDriver.WhoElse ask) {
@@ -163,6 +170,13 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
             tasks = runner.tasksOf(sender);
             ready.complete(new ToDriver.Ready(runner.wayTo(said.port()), said.memoryBytes()));
         }
+    }
+
+    /** The message may have been the end of an attempt. Giving up the executor ends all of its attempts. */
+    @Override
+    public void onError(Throwable problem) {
+        Endpoint.super.onError(problem);
+        runner.ended(this, "the driver could not handle a message from it: " + Thrown.textOf(problem));
     }
 
     private void ended(ToDriver.Ended ended) {

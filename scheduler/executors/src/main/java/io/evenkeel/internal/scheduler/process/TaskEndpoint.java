@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.process;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.rpc.DaemonThreads;
 import io.evenkeel.internal.rpc.Endpoint;
 import io.evenkeel.internal.rpc.EndpointRef;
@@ -19,6 +20,7 @@ import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
 import io.evenkeel.stats.TaskMetrics;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +99,7 @@ final class TaskEndpoint implements Endpoint {
         } else if (message instanceof ToExecutor.CancelTask cancel) {
             executor.cancel(cancel.attempt(), cancel.reason());
         } else if (message instanceof ToExecutor.DropOutput drop) {
-            executor.drop(drop.output());
+            drop(drop.output());
         } else if (message instanceof ToExecutor.DropBroadcast drop) {
             executor.drop(drop.broadcast());
         } else if (message instanceof ToExecutor.PublishBlock publish) {
@@ -115,8 +117,25 @@ final class TaskEndpoint implements Endpoint {
         }
     }
 
+    @Override
+    public void onError(Throwable problem) {
+        Endpoint.super.onError(problem);
+        driver.send(new ToDriver.Broken(Thrown.textOf(problem)));
+    }
+
+    private void drop(MapStatus output) {
+        try {
+            executor.drop(output);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(TaskEndpoint.class).warn("{} stays until the executor ends", output.indexFile(), e);
+        }
+    }
+
     /** Stops on a separate thread: it waits for tasks, which may still send messages. */
     private void stop() {
+        if (heart.isShutdown()) {
+            return; // the process must not end before the first call has finished
+        }
         heart.shutdownNow();
         Thread stopping = new Thread(
                 () -> {
@@ -163,14 +182,16 @@ final class TaskEndpoint implements Endpoint {
         } else {
             end = failed(Objects.requireNonNull(ended.failure()), (TaskOutcome.Failed) outcome);
         }
+        ToDriver.Ended message = new ToDriver.Ended(
+                ended.attempt(),
+                end,
+                outcome.metrics(),
+                outcome.rows(),
+                services.blocks().unpublished(ended.attempt()));
         try {
-            driver.sendInTurn(new ToDriver.Ended(
-                    ended.attempt(),
-                    end,
-                    outcome.metrics(),
-                    outcome.rows(),
-                    services.blocks().unpublished(ended.attempt())));
+            driver.sendInTurn(message);
         } catch (InterruptedException e) {
+            driver.send(message); // the driver also waits for a cancelled attempt
             Thread.currentThread().interrupt();
         }
     }
@@ -179,7 +200,7 @@ final class TaskEndpoint implements Endpoint {
         byte[] thrown = null;
         try {
             thrown = JavaBytes.write(failure.cause());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             LoggerFactory.getLogger(TaskEndpoint.class).debug("the driver gets the failure as a string", e);
         }
         return new ToDriver.Failed(

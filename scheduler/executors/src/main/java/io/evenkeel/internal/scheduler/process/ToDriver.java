@@ -87,6 +87,9 @@ sealed interface ToDriver extends Serializable {
     /** A published block is lost. */
     record LostBlock(BlockId block) implements ToDriver {}
 
+    /** The executor could not handle a command, so the driver must not wait for its effect. */
+    record Broken(String problem) implements ToDriver {}
+
     /** A function of the program has ended the executor's JVM. */
     record Exits(String function) implements ToDriver {}
 }
