@@ -3,6 +3,7 @@ package io.evenkeel.internal.codec;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -31,9 +33,12 @@ public final class CodecRegistry {
 
     /**
      * The maximum nesting depth of codecs inferred from a value. Deeper parts are tagged; otherwise a chain of records
-     * would end up in the descriptor.
+     * would end up in the descriptor. A record counts as {@link #RECORD_DEPTH}. In batches a pair counts as 1, since
+     * compound keys are chains of pairs.
      */
-    private static final int CHOSEN_DEPTH = 3;
+    private static final int CHOSEN_DEPTH = 9;
+
+    private static final int RECORD_DEPTH = 3;
 
     private static final Map<Class<?>, Codec<Object>> IMMUTABLES = leafCodecs()
             .filter(leaf -> ConstantClasses.isValue(leaf.type()) && leaf.canonical())
@@ -138,17 +143,17 @@ public final class CodecRegistry {
         return chosenFor(value, CHOSEN_DEPTH, false);
     }
 
-    private Codec<Object> chosenFor(@Nullable Object value, int depth, boolean splitsBeans) {
+    private Codec<Object> chosenFor(@Nullable Object value, int depth, boolean isForBatches) {
         if (value == null) {
             return tagged;
         }
         Codec<Object> codec = forInstance(value);
-        if (splitsBeans && codec == fallback) {
+        if (isForBatches && codec == fallback) {
             // A bean's codec rejects it if a field holds a subclass, such as one of BigDecimal.
             Codec<Object> ofBean = beans.computeIfAbsent(value.getClass(), this::forBean);
             return ofBean.accepts(value) ? ofBean : fallback;
         }
-        return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth, splitsBeans) : codec;
+        return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth, isForBatches) : codec;
     }
 
     /** Returns the codec that writes the fields of a bean, or the fallback for another class. */
@@ -160,24 +165,36 @@ public final class CodecRegistry {
     }
 
     /** Chooses codecs for the components that may be of any class, such as key and value of a pair. */
-    private Codec<Object> narrowed(RecordCodec codec, Object value, int depth, boolean splitsBeans) {
+    private Codec<Object> narrowed(RecordCodec codec, Object value, int depth, boolean isForBatches) {
         List<Codec<Object>> key = new ArrayList<>();
         key.add(codec);
+        int below = depth - (isForBatches && value instanceof Pair ? 1 : RECORD_DEPTH);
         for (RecordCodec.Part part : codec.parts()) {
             if (RecordCodec.isOpen(part)) {
                 Object component = part.component().valueOf(value);
-                // A null reveals no type for the other rows, and decimals are rarely subclassed.
-                boolean isNullDecimal =
-                        component == null && !isForFiles && part.component().type() == BigDecimal.class;
-                key.add(
-                        depth == 0
-                                ? tagged
-                                : chosenFor(isNullDecimal ? BigDecimal.ZERO : component, depth - 1, splitsBeans));
+                if (depth <= 0) {
+                    key.add(tagged);
+                } else if (component == null) {
+                    key.add(forNull(part.component().type(), isForBatches));
+                } else {
+                    key.add(chosenFor(component, below, isForBatches));
+                }
             }
         }
         return key.size() == 1
                 ? codec
                 : byParts.computeIfAbsent(key, unused -> narrowed(codec, key.subList(1, key.size())));
+    }
+
+    /**
+     * Returns the codec of a null component. Decimals are rarely subclassed. A batch widens when the component gets
+     * its first value. The tagged codec would make keys be compared as objects, and pruned rows count as mutable.
+     */
+    private Codec<Object> forNull(Class<?> declared, boolean isForBatches) {
+        if (declared == BigDecimal.class && !isForFiles) {
+            return forClass(declared);
+        }
+        return isForBatches ? none : tagged;
     }
 
     private Codec<Object> narrowed(RecordCodec codec, List<Codec<Object>> ofParts) {
@@ -209,8 +226,8 @@ public final class CodecRegistry {
     }
 
     /**
-     * Returns a codec that covers two codecs if they differ only in nullability, or one accepts only null. Tuples are
-     * covered element by element.
+     * Returns a codec that covers two codecs if they differ only in nullability, or one accepts only null. Tuples and
+     * records are covered part by part.
      */
     public Optional<Codec<Object>> covering(Codec<Object> one, Codec<Object> other) {
         if (one.descriptor().equals(other.descriptor())) {
@@ -227,10 +244,30 @@ public final class CodecRegistry {
         Codec<Object> second = withoutNull(other);
         if (first == none) {
             return Optional.of(orNull(second));
+        } else if (first instanceof RecordCodec ofRecord
+                && second instanceof RecordCodec similar
+                && ofRecord.shape().type().isRecord()
+                && ofRecord.shape().type() == similar.shape().type()) {
+            Codec<Object> both = coveringParts(ofRecord, similar);
+            return Optional.of(one instanceof NullableCodec || other instanceof NullableCodec ? orNull(both) : both);
         }
         return second == none || first.descriptor().equals(second.descriptor())
                 ? Optional.of(orNull(first))
                 : Optional.empty();
+    }
+
+    private Codec<Object> coveringParts(RecordCodec one, RecordCodec other) {
+        RecordCodec general = (RecordCodec) forClass(one.shape().type());
+        List<Codec<Object>> chosen = new ArrayList<>();
+        for (int i = 0; i < general.parts().size(); i++) {
+            if (RecordCodec.isOpen(general.parts().get(i))) {
+                Codec<Object> ofOne = Objects.requireNonNull(one.parts().get(i).codec());
+                Codec<Object> ofOther =
+                        Objects.requireNonNull(other.parts().get(i).codec());
+                chosen.add(withoutNull(covering(ofOne, ofOther).orElse(tagged)));
+            }
+        }
+        return narrowed(general, chosen);
     }
 
     /** Returns the narrowest codec for the values of all codecs with these descriptors; the tagged one if there is none. */

@@ -148,7 +148,9 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
 
     /** Returns whether its values are immutable, so that rows may share an object. */
     public boolean isImmutable() {
-        return codec instanceof EnumCodec || (codec instanceof LeafCodec<?> && ConstantClasses.isValue(type));
+        return codec instanceof EnumCodec
+                || codec instanceof NoneCodec
+                || (codec instanceof LeafCodec<?> && ConstantClasses.isValue(type));
     }
 
     /** Returns the schema, if the values are {@link Row}s. */

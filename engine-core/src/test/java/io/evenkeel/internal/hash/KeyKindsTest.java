@@ -10,6 +10,7 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,6 +95,9 @@ final class KeyKindsTest {
                             (float) number(random),
                             random.nextBoolean() ? null : number(random),
                             "n" + random.nextInt(2))),
+            new Keys(KeyKind.BINARY, random -> sparseTuple(random, 2)),
+            new Keys(KeyKind.BINARY, random -> sparseTuple(random, 7)),
+            new Keys(KeyKind.OBJECT, random -> new Pair<>(random.nextInt(3), mixed(random))),
             new Keys(KeyKind.OBJECT, random -> new Word((random.nextBoolean() ? "w" : "W") + random.nextInt(100))),
             new Keys(KeyKind.OBJECT, random -> new Measure(number(random))),
             new Keys(KeyKind.OBJECT, random -> new double[] {number(random)}),
@@ -101,6 +105,13 @@ final class KeyKindsTest {
 
     private final CodecRegistry codecs =
             new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()));
+
+    /** Returns a compound key whose fields are mostly null. */
+    @SuppressWarnings("NullAway") // a pair may hold nulls
+    private static Object sparseTuple(Random random, int fields) {
+        Object field = random.nextInt(4) > 0 ? null : fields % 2 == 0 ? (Object) "k" : (Object) random.nextInt(3);
+        return fields == 1 ? field : new Pair<>(field, sparseTuple(random, fields - 1));
+    }
 
     private static double number(Random random) {
         return random.nextBoolean() ? DOUBLES[random.nextInt(DOUBLES.length)] : random.nextInt(40) / 4.0;

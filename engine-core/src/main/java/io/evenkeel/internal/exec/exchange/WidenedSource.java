@@ -43,7 +43,8 @@ public final class WidenedSource implements BatchSource {
     }
 
     private static boolean isSame(RowType one, RowType other) {
-        return one.ownCodec().descriptor().equals(other.ownCodec().descriptor());
+        return one.codec() == null // a primitive component
+                || one.ownCodec().descriptor().equals(other.ownCodec().descriptor());
     }
 
     private static void widen(Batch rows, Batch into) {
@@ -52,7 +53,7 @@ public final class WidenedSource implements BatchSource {
         } else if (isSame(rows.rowType(), into.rowType().withoutNull())) {
             into.column(0).fill(1);
             into.part(0).append(rows);
-        } else if (rows.rowType().isTuple() && into.rowType().isTuple()) {
+        } else if (rows.rowType().kind() == RowType.Kind.PARTS && into.rowType().kind() == RowType.Kind.PARTS) {
             for (int i = 0; i < rows.rowType().parts().size(); i++) {
                 widen(rows.part(i), into.part(i));
             }
