@@ -1,13 +1,7 @@
 package io.evenkeel.internal.sort;
 
 import io.evenkeel.internal.codec.KeyOrder;
-import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.record.Pair;
-import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +11,6 @@ import org.jspecify.annotations.Nullable;
  * KeyOrder} is a number, a time or a string, the comparator is called only for keys with equal prefixes. Confined to one thread.
  */
 public final class ObjectSort {
-
-    /** An epoch second has at most 56 bits, which leaves 8 for the highest bits of its nanoseconds. */
-    private static final int INSTANT_FRACTION_BITS = 8;
-
-    private static final int NANOS_BITS = 30;
-    private static final int DOUBLE_DIGITS = 15;
-    private static final int MAX_BYTE = 0xFF;
 
     private final Comparator<Object> order;
     private long[] pairs = {};
@@ -64,60 +51,13 @@ public final class ObjectSort {
             Object field = isComposite ? ((Pair<?, ?>) Objects.requireNonNull(keys[i])).key() : keys[i];
             if (field == null) {
                 pairs[2 * i] = direction.nullsFirst() ? 0 : -1;
-            } else if ((type == null || type == field.getClass()) && hasPrefix(field)) {
+            } else if ((type == null || type == field.getClass()) && ObjectPrefix.exists(field)) {
                 type = field.getClass();
-                pairs[2 * i] = prefix(field) ^ flip;
+                pairs[2 * i] = ObjectPrefix.of(field) ^ flip;
             } else {
                 return false;
             }
         }
         return true;
-    }
-
-    /** Other decimals are slow to convert. */
-    private static boolean hasPrefix(Object value) {
-        return !(value instanceof BigDecimal decimal)
-                || (decimal.scale() >= 0 && decimal.scale() <= DOUBLE_DIGITS && decimal.precision() <= DOUBLE_DIGITS);
-    }
-
-    /** Returns a signed number that does not decrease as values of one class ascend. */
-    private static long prefix(Object value) {
-        if (value instanceof Long number) {
-            return number;
-        } else if (value instanceof Integer number) {
-            return number;
-        } else if (value instanceof Double number) {
-            return prefix(number.doubleValue());
-        } else if (value instanceof BigDecimal number) {
-            return prefix(number.doubleValue());
-        } else if (value instanceof String text) {
-            return prefix(text);
-        } else if (value instanceof LocalDateTime time) {
-            return prefix(time.toInstant(ZoneOffset.UTC));
-        } else if (value instanceof LocalDate date) {
-            return 512L * date.getYear() + 32L * date.getMonthValue() + date.getDayOfMonth();
-        } else if (value instanceof Instant time) {
-            return prefix(time);
-        }
-        return 0;
-    }
-
-    private static long prefix(double number) {
-        return PrimitiveKind.DOUBLE.ordered(Double.doubleToLongBits(number)) ^ Long.MIN_VALUE;
-    }
-
-    private static long prefix(Instant time) {
-        return time.getEpochSecond() << INSTANT_FRACTION_BITS | time.getNano() >> (NANOS_BITS - INSTANT_FRACTION_BITS);
-    }
-
-    /** Has a byte for each of the first characters. The largest byte stands for all from 255 on, and so ends the prefix. */
-    private static long prefix(String text) {
-        long prefix = 0;
-        int last = 0;
-        for (int i = 0; i < Math.min(text.length(), Long.BYTES) && last < MAX_BYTE; i++) {
-            last = Math.min(text.charAt(i), MAX_BYTE);
-            prefix |= (long) last << (Long.SIZE - Byte.SIZE * (i + 1));
-        }
-        return prefix ^ Long.MIN_VALUE;
     }
 }

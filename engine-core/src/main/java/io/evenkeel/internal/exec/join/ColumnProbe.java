@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.join;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.exec.join.Matches.Emit;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -36,10 +37,11 @@ final class ColumnProbe implements ColumnSink {
     }
 
     /** How batches of one form are joined. */
-    private record Plan(RowFilter filters, RowProjection key, JoinedColumns output) {}
+    private record Plan(RowFilter filters, RowProjection key, RecordLoops values, JoinedColumns output) {}
 
     private final JoinSpec spec;
     private final Lookup lookup;
+    private final @Nullable BatchCondition condition;
     private final Sink<Object> rowByRow;
     private final ColumnSink next;
     private final Consumer<Object> surplus;
@@ -63,16 +65,24 @@ final class ColumnProbe implements ColumnSink {
     private long emitted;
 
     /**
+     * @param condition null if equal keys are a match
      * @param rowByRow joins a single row
      * @param surplus takes the output that is under way when {@code next} wants no more: at most a batch, and the other matches of its last probe row
      */
-    ColumnProbe(JoinSpec spec, Lookup lookup, Sink<Object> rowByRow, ColumnSink next, Consumer<Object> surplus) {
+    ColumnProbe(
+            JoinSpec spec,
+            Lookup lookup,
+            @Nullable BatchCondition condition,
+            Sink<Object> rowByRow,
+            ColumnSink next,
+            Consumer<Object> surplus) {
         this.spec = spec;
         this.lookup = lookup;
+        this.condition = condition;
         this.rowByRow = rowByRow;
         this.next = next;
         this.surplus = surplus;
-        this.matches = new Matches(lookup.rows().starts(), Batch.MAX_ROWS);
+        this.matches = new Matches(condition == null ? lookup.rows().starts() : condition.starts(), Batch.MAX_ROWS);
         if (spec.type().emitsPairs()) {
             this.emit = spec.preservesProbe() ? Emit.PAIRS_OR_UNMATCHED : Emit.PAIRS;
         } else {
@@ -96,6 +106,7 @@ final class ColumnProbe implements ColumnSink {
         if (spec.type().emitsPairs()) {
             value = spec.buildsLeft() ? value.value() : value.key();
         }
+        value = condition == null ? value : value.and(condition.partsRead());
         return new PartsRead(false, Map.of(PartsRead.KEY, PartsRead.ALL, PartsRead.VALUE, value));
     }
 
@@ -123,19 +134,35 @@ final class ColumnProbe implements ColumnSink {
 
     private Optional<Plan> plan(ColumnRows rows) {
         if (rows.isMapped()
+                || (condition != null && !condition.isPure())
                 || !(rows.records().form() instanceof Struct pair)
                 || pair.shape().type() != Pair.class) {
             return Optional.empty();
         }
         return RowFilter.of(rows)
                 .flatMap(filters -> RowProjection.of(rows, new KeyOfPair())
-                        .map(key -> new Plan(filters, key, new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
+                        .map(key -> new Plan(
+                                filters,
+                                key,
+                                rows.records().on(pair.parts().get(1)),
+                                new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
     }
 
     /** Returns the position of the last probe row that was joined if the next sink wants no more. */
     private int join(ColumnRows rows, Plan current, int count) throws Exception {
         findGroups(rows, current.key(), count);
-        matches.start(groups, count, emit);
+        int last = NOT_STOPPED;
+        for (int from = 0, to; from < count && last == NOT_STOPPED; from = to) {
+            to = condition == null
+                    ? count
+                    : condition.narrow(current.values(), rows.columns(), selected, groups, from, count);
+            matches.start(groups, from, to, emit);
+            last = emitMatches(rows, current);
+        }
+        return last;
+    }
+
+    private int emitMatches(ColumnRows rows, Plan current) throws Exception {
         int last = NOT_STOPPED;
         for (int size = matches.next(Batch.MAX_ROWS); size > 0; size = matches.next(Batch.MAX_ROWS)) {
             int[] indexes = matches.probePositions();
@@ -148,6 +175,9 @@ final class ColumnProbe implements ColumnSink {
             }
             if (wanted == 0) {
                 break;
+            }
+            if (condition != null && spec.type().emitsPairs()) {
+                condition.resolve(matches.buildPositions(), wanted);
             }
             boolean isPrefix = matches.emitsAtMostOnce() && positions[wanted - 1] == wanted - 1;
             ColumnRows joined = current.output().gather(rows, positions, isPrefix, matches.buildPositions(), wanted);

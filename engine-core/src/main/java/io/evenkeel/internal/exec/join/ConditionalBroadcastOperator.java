@@ -4,18 +4,13 @@ import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.exec.operator.Operator;
-import io.evenkeel.internal.exec.project.ColumnRows;
-import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.hash.GroupByHash;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +35,11 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
     }
 
     @Override
+    public boolean acceptsBatches() {
+        return match.isPure();
+    }
+
+    @Override
     public Records<Object> open(Records<Pair<Object, Object>> input, TaskContext context) throws Exception {
         BroadcastTable table = (BroadcastTable) side.value();
         Lookup lookup = table.newLookup();
@@ -54,7 +54,13 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
                     int group = lookup.find(row.key());
                     emit(row, group == GroupByHash.NONE ? 0 : finder.find(row.value(), group), finder, rows, output);
                 },
-                (rowByRow, next, surplus) -> new Probe(rowByRow, next));
+                (rowByRow, next, surplus) -> new ColumnProbe(
+                        new JoinSpec(type, false, true),
+                        lookup,
+                        new BatchCondition(finder, match),
+                        rowByRow,
+                        next,
+                        surplus));
     }
 
     @SuppressWarnings("NullAway") // the missing side of an outer join is null
@@ -74,35 +80,6 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
             for (int i = 0; i < matches; i++) {
                 output.accept(new Pair<>(row.key(), new Pair<>(row.value(), rows.apply(finder.position(i)))));
             }
-        }
-    }
-
-    /** Joins row by row, and declares the columns that it reads so that the scan can skip the others. */
-    private final class Probe implements ColumnSink {
-
-        private final Sink<Object> rowByRow;
-        private final ColumnSink next;
-
-        Probe(Sink<Object> rowByRow, ColumnSink next) {
-            this.rowByRow = rowByRow;
-            this.next = next;
-        }
-
-        @Override
-        public boolean accept(Object row) throws Exception {
-            return rowByRow.accept(row);
-        }
-
-        @Override
-        public int acceptAll(ColumnRows rows) throws Exception {
-            return rows.push(this);
-        }
-
-        @Override
-        public PartsRead partsRead() {
-            PartsRead joined = next.partsRead().value();
-            PartsRead left = (type.emitsPairs() ? joined.key() : joined).and(match.partsRead(true));
-            return new PartsRead(false, Map.of(PartsRead.KEY, PartsRead.ALL, PartsRead.VALUE, left));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.plan.JoinMatch;
+import io.evenkeel.internal.sort.ObjectPrefix;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
 import java.util.function.IntFunction;
@@ -34,6 +35,12 @@ final class MatchIndex {
     /** The largest upper bound in the subtree of each index. */
     private final @Nullable Object[] highest;
 
+    /** For an as-of condition, the prefix of each time, which spares a search the cache misses of the objects. */
+    private final long[] prefixes;
+
+    /** The class of all times; null if they have several, or no prefixes. */
+    private final @Nullable Class<?> prefixedClass;
+
     /** @param starts as {@link JoinTable#starts} */
     MatchIndex(JoinMatch match, IntFunction<@Nullable Object> rows, int[] starts, int size) throws Exception {
         boolean isRange = match.kind() != JoinMatch.Kind.PREDICATE && match.kind() != JoinMatch.Kind.AS_OF;
@@ -47,6 +54,22 @@ final class MatchIndex {
         for (int group = 0; indexed > 0 && group < (starts.length == 0 ? size : starts.length - 1); group++) {
             sort(rows, start(group), start(group + 1), isRange);
         }
+        this.prefixedClass = match.kind() == JoinMatch.Kind.AS_OF ? prefixedClass(lows) : null;
+        this.prefixes = new long[prefixedClass == null ? 0 : size];
+        Arrays.setAll(prefixes, index -> lows[index] == null ? Long.MIN_VALUE : ObjectPrefix.of(lows[index]));
+    }
+
+    private static @Nullable Class<?> prefixedClass(@Nullable Object[] values) {
+        Class<?> type = null;
+        for (Object value : values) {
+            if (value != null) {
+                if ((type != null && type != value.getClass()) || !ObjectPrefix.exists(value)) {
+                    return null;
+                }
+                type = value.getClass();
+            }
+        }
+        return type;
     }
 
     private record Entry(
@@ -143,9 +166,14 @@ final class MatchIndex {
 
         private void findLatest(Object probe, @Nullable Object time, int from, int to) throws Exception {
             int first = time == null ? to : from;
+            boolean hasPrefix = time != null && time.getClass() == prefixedClass && ObjectPrefix.exists(time);
+            long prefix = hasPrefix ? ObjectPrefix.of(time) : 0;
             for (int end = to; first < end; ) {
                 int middle = (first + end) >>> 1;
-                if (NaturalOrder.compare(lows[middle], time) > 0) {
+                boolean isLater = hasPrefix && prefixes[middle] != prefix
+                        ? prefixes[middle] > prefix
+                        : NaturalOrder.compare(lows[middle], time) > 0;
+                if (isLater) {
                     first = middle + 1;
                 } else {
                     end = middle;

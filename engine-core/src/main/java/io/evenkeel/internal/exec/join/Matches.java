@@ -44,10 +44,15 @@ final class Matches {
 
     /** Starts on the group ids of {@code count} probe rows. */
     void start(int[] groupIds, int count, Emit rows) {
+        start(groupIds, 0, count, rows);
+    }
+
+    /** Starts on the group ids of the probe rows in a range. */
+    void start(int[] groupIds, int from, int to, Emit rows) {
         groups = groupIds;
-        size = count;
+        size = to;
         emit = rows;
-        next = 0;
+        next = from;
         emitted = 0;
     }
 

@@ -30,7 +30,7 @@ final class StreamingProbe {
     static <I extends Pair<?, ?>, O> Records<O> open(Records<I> input, JoinSpec spec, Lookup lookup) {
         StreamingProbe probe = new StreamingProbe(spec, lookup);
         return MapMultiOperator.<I, O>opened(
-                input, probe::join, (rows, next, surplus) -> new ColumnProbe(spec, lookup, rows, next, surplus));
+                input, probe::join, (rows, next, surplus) -> new ColumnProbe(spec, lookup, null, rows, next, surplus));
     }
 
     @SuppressWarnings("unchecked") // the join type determines the type of the output

@@ -73,7 +73,7 @@ final class StreamingProbeTest {
         List<Object> surplus = new ArrayList<>();
         ColumnSink stopping = RowWiseSink.of(row -> false);
         Records<?> input = columns(probe);
-        Sink<Object> joining = new ColumnProbe(spec, table.newLookup(), row -> true, stopping, surplus::add);
+        Sink<Object> joining = new ColumnProbe(spec, table.newLookup(), null, row -> true, stopping, surplus::add);
 
         assertThat(input.forEachRemaining(joining)).isFalse();
 

@@ -329,6 +329,27 @@ final class JoinConditionsTest {
         }
     }
 
+    @Test
+    void aBatchOfProbeRowsMayHaveSeveralBatchesOfMatches() {
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.join.broadcast.minOtherFiles", "10k")) {
+            Random random = new Random(54);
+            Dataset<Event> left = inFile(cluster, events(random, 3_000, 0.7, 9, 6, 5));
+            Dataset<Event> right = inFile(cluster, events(random, 50, 0.7, 9, 6, 0));
+            List<Event> lefts = left.collect();
+            List<Event> rights = right.collect();
+            Case within = cases().get(1);
+            List<List<Event>> matches =
+                    lefts.stream().map(row -> matches(within, row, rights)).toList();
+            Dataset<String> joined = joined(Type.LEFT, left, right, within.condition());
+            assertThat(joined.explain()).contains("right side broadcast").doesNotContain("Row by row");
+            List<String> rows = joined.collect();
+            assertThat(rows.stream().sorted().toList())
+                    .hasSizeGreaterThan(10_000)
+                    .isEqualTo(expected(Type.LEFT, lefts, rights, matches));
+            assertThat(joined.take(5_000)).isEqualTo(rows.subList(0, 5_000));
+        }
+    }
+
     private Dataset<Event> inFile(TestCluster cluster, List<Event> rows) {
         String path = directory.resolve("events" + rows.size()).toString();
         cluster.session().of(rows).coalesce(1).writeCsv(path).saveRecords(Event.class);
