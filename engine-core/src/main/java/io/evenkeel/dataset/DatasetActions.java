@@ -205,8 +205,9 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
         long found = 0;
         int next = 0;
         int width = 1;
-        while (found < rows && next < node.partitions()) {
-            int end = (int) Math.min(node.partitions(), (long) next + width);
+        int partitions = rows == 0 ? 0 : jobs.planAsCollect();
+        while (found < rows && next < partitions) {
+            int end = (int) Math.min(partitions, (long) next + width);
             List<PartitionIndex> some =
                     IntStream.range(next, end).mapToObj(PartitionIndex::new).toList();
             TreeMap<PartitionIndex, List<T>> parts = new TreeMap<>();

@@ -38,10 +38,20 @@ final class SuccessiveJobs {
         this.site = site;
     }
 
+    /**
+     * Makes the jobs run the plan of {@code collect}, and returns its number of partitions, which a broadcast join may have
+     * changed. Must be called before the first job.
+     */
+    int planAsCollect() {
+        PartitionAction<?, ?> action = Actions.collect();
+        session.prepare(plan, action, site);
+        return optimized(action, false).partitions();
+    }
+
     /** Runs the next job. Its action must read the same columns as the first. Its results must be discarded if this fails. */
     <T, R> void run(PartitionAction<T, R> action, List<PartitionIndex> partitions, ResultHandler<R> results) {
         session.prepare(plan, action, site);
-        PlanNode optimized = optimized(action);
+        PlanNode optimized = optimized(action, true);
         session.execute(plan, optimized, action, partitions, site, results);
         for (PlanNode node : PlanOrder.of(optimized)) {
             if (node instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
@@ -50,9 +60,9 @@ final class SuccessiveJobs {
         }
     }
 
-    private synchronized PlanNode optimized(PartitionAction<?, ?> action) {
+    private synchronized PlanNode optimized(PartitionAction<?, ?> action, boolean selectsPartitions) {
         if (shared == null) {
-            shared = session.optimizer().optimize(plan, action, true);
+            shared = session.optimizer().optimize(plan, action, selectsPartitions);
         }
         return shared;
     }

@@ -89,6 +89,8 @@ class BroadcastSmallSideTest {
                 assertThat(left.semiJoin(right).count()).isEqualTo(sales.size() - alone);
                 assertThat(left.antiJoin(right).count()).isEqualTo(alone);
                 assertThat(left.subtractByKey(right).count()).isEqualTo(alone);
+                assertThat(joined.take(1_000)).isEqualTo(joined.collect().subList(0, 1_000));
+                assertThat(joined.take(Integer.MAX_VALUE)).hasSize((int) pairs);
                 assertThat(cluster.events(EngineEvent.WriterChosen.class))
                         .as("what was shuffled")
                         .isEmpty();
