@@ -37,6 +37,9 @@ public final class Dictionary {
     /** Values are prefetched in groups of this size, which stay in the first-level cache until they are copied. */
     static final int PREFETCHED = 64;
 
+    /** A dictionary with more entries, such as that of a join's build side, is not expected to be in the CPU cache. */
+    private static final int CACHED_ENTRIES = 1 << 14;
+
     /** The estimated size of an entry's object, in addition to the length of its encoding. */
     private static final int OBJECT_BYTES = 48;
 
@@ -410,6 +413,23 @@ public final class Dictionary {
         int sum = 0;
         for (int i = from; i < to; i++) {
             sum += prefetch((int) ids[i]);
+        }
+        return sum;
+    }
+
+    /** Returns whether reading entries in no particular order is worth prefetching them. */
+    public boolean exceedsCache() {
+        return size > CACHED_ENTRIES;
+    }
+
+    /** Prefetches what {@link #value} reads for {@code ids[from..to)}: the remembered object, or else the entry. */
+    int prefetchValues(long[] ids, int from, int to) {
+        @Nullable Object[] known = objects;
+        int sum = 0;
+        for (int i = from; i < to && !hasUnencoded; i++) {
+            int id = (int) ids[i];
+            Object value = id < known.length ? known[id] : null;
+            sum += value == null ? prefetch(id) : value instanceof String text ? text.length() : 0;
         }
         return sum;
     }

@@ -35,6 +35,9 @@ public final class Vector {
     /** An empty dictionary to use when the vector next needs its own. */
     private @Nullable Dictionary spare;
 
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private int prefetched;
+
     /** Returns the word of a row. */
     public long get(int row) {
         load();
@@ -87,6 +90,15 @@ public final class Vector {
             pending.accept(this);
             loader = null;
         }
+    }
+
+    /** Loads the values of some rows into the CPU cache, so that their misses overlap. Returns false if there is no need. */
+    public boolean prefetchValues(int from, int to) {
+        if (loader != null || mask == 0 || !dictionary.exceedsCache()) {
+            return false;
+        }
+        prefetched = dictionary.prefetchValues(words, from, to);
+        return true;
     }
 
     private void load() {

@@ -34,6 +34,9 @@ public final class ColumnRows {
     /** Generated loops do not pay for fewer rows. */
     public static final int FEWEST_ROWS = 1 << 9;
 
+    /** The pages of this many rows stay in the TLB until the rows are created. */
+    private static final int PREFETCHED_ROWS = 128;
+
     /** Creates the rows as their source has them. */
     private final RecordLoops source;
 
@@ -168,7 +171,11 @@ public final class ColumnRows {
 
     /** Passes the rows of a source to a sink one at a time. Takes and returns a position as {@link #offer} does. */
     public int pushEach(int position, Sink<? super Object> sink) throws Exception {
-        return position == end ? end : source.push(columns, position, end, sink);
+        int reached = position;
+        while (reached >= 0 && reached < end) {
+            reached = source.push(columns, reached, prefetch(reached), sink);
+        }
+        return reached;
     }
 
     /**
@@ -183,9 +190,22 @@ public final class ColumnRows {
         if (loops.isEmpty()) {
             return 0;
         }
-        int reached = loops.get().push(columns, from, end, sink);
+        int reached = from;
+        while (reached >= 0 && reached < end) {
+            reached = loops.get().push(columns, reached, prefetch(reached), sink);
+        }
         pushed.accept((reached < 0 ? ~reached : reached) - from);
         return reached < 0 ? ~(~reached - from) : reached - from;
+    }
+
+    /** Prefetches the values of the next rows that are in large dictionaries, and returns the position after these rows. */
+    private int prefetch(int position) {
+        int limit = Math.min(end, position + PREFETCHED_ROWS);
+        boolean hasLarge = false;
+        for (Vector column : columns) {
+            hasLarge |= column.prefetchValues(position, limit);
+        }
+        return hasLarge ? limit : end;
     }
 
     /** Returns the same rows for a sink that reads only some columns, or all if null. The others are null or 0. */

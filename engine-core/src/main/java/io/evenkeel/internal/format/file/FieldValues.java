@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * a {@link #wordType}, it can read their words or bytes instead. Reused for all batches. Confined to the task's thread.
  */
 public final class FieldValues {
-    /** A larger dictionary, such as that of a join's build side, is not expected to be in the CPU cache. */
-    private static final int CACHED_ENTRIES = 1 << 14;
-
     private final Property property;
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
@@ -106,7 +103,7 @@ public final class FieldValues {
             strings = column.type() == String.class && dictionary.isUtf8() ? dictionary : null;
             if (strings == null && !column.type().isPrimitive()) {
                 return false;
-            } else if (strings != null && dictionary.size() > CACHED_ENTRIES) {
+            } else if (strings != null && dictionary.exceedsCache()) {
                 prefetched += dictionary.prefetch(first, 0, selected.size());
             }
         } else {
