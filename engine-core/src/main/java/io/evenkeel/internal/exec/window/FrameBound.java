@@ -7,6 +7,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
 
@@ -116,7 +118,12 @@ public sealed interface FrameBound extends Serializable {
 
         @Override
         public int compare(Object from, Object to) {
-            return Duration.between(time(from), time(to)).compareTo(offset);
+            Duration distance = from instanceof LocalDateTime start && to instanceof LocalDateTime end
+                    ? Duration.ofSeconds(
+                            end.toEpochSecond(ZoneOffset.UTC) - start.toEpochSecond(ZoneOffset.UTC),
+                            (long) end.getNano() - start.getNano())
+                    : Duration.between(time(from), time(to));
+            return distance.compareTo(offset);
         }
 
         @Override
