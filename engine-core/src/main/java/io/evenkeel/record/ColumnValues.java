@@ -11,6 +11,7 @@ import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TypeMapping;
 import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +27,19 @@ final class ColumnValues {
     private ColumnValues() {}
 
     static @Nullable Object convert(Schema.Column column, @Nullable Object value) {
-        return convert(column.name(), column.type(), value);
+        ColumnType type = column.type();
+        return value != null && value.getClass() == type.javaClass() && needsNoConversion(type, value)
+                ? value
+                : convert(column.name(), type, value);
+    }
+
+    /** @param value has the class of the type */
+    private static boolean needsNoConversion(ColumnType type, Object value) {
+        if (type.precision() > 0) {
+            BigDecimal decimal = (BigDecimal) value;
+            return decimal.scale() == type.scale() && decimal.precision() <= type.precision();
+        }
+        return !(value instanceof Row || value instanceof byte[] || type.javaClass() == Object.class);
     }
 
     private static @Nullable Object convert(String column, ColumnType type, @Nullable Object given) {

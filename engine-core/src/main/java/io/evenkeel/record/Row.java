@@ -201,12 +201,12 @@ public final class Row implements Serializable {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Row that && ValueEquality.equal(values(), that.values());
+        return other instanceof Row that && ValueEquality.equal(values, that.values);
     }
 
     @Override
     public int hashCode() {
-        return ValueEquality.hash(values());
+        return ValueEquality.hash(values);
     }
 
     /** Returns the columns as in {@code {id=7, name=Ada}}. */

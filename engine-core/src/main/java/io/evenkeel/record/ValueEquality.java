@@ -12,16 +12,32 @@ final class ValueEquality {
 
     private ValueEquality() {}
 
-    static boolean equal(Object left, Object right) {
-        return Objects.equals(comparable(left), comparable(right));
+    static boolean equal(@Nullable Object[] left, @Nullable Object[] right) {
+        if (left.length != right.length) {
+            return false;
+        }
+        for (int i = 0; i < left.length; i++) {
+            if (!Objects.equals(comparable(left[i]), comparable(right[i]))) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    static int hash(Object value) {
-        return Objects.hashCode(comparable(value));
+    /** Returns the hash code that a list of the values has. */
+    static int hash(@Nullable Object[] values) {
+        int hash = 1;
+        for (Object value : values) {
+            hash = 31 * hash + Objects.hashCode(comparable(value));
+        }
+        return hash;
     }
 
     private static @Nullable Object comparable(@Nullable Object value) {
-        if (value instanceof byte[] bytes) {
+        // Tests for classes are much faster than failing tests for interfaces.
+        if (value instanceof String || value instanceof Number) {
+            return value;
+        } else if (value instanceof byte[] bytes) {
             return ByteBuffer.wrap(bytes);
         } else if (value instanceof List<?> list) {
             return list.stream().map(ValueEquality::comparable).toList();

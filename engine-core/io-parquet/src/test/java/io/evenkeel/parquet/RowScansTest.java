@@ -126,6 +126,27 @@ final class RowScansTest {
                 .hasMessageContaining("the columns are id, count, ratio");
     }
 
+    @Test
+    void decimalsGetTheScaleAndPrecisionOfTheSchemaOnTheirWayToShufflesAndFiles() {
+        ParquetFiles.write(session.of(rows(ALL)).coalesce(1), path("stored")).saveRecords();
+        ParquetInput stored = ParquetFiles.read(session, path("stored"));
+        for (int scale : List.of(2, 3)) {
+            Schema schema = ALL.with("amount", ColumnType.decimal(12, scale));
+            Dataset<Row> rows = stored.records(schema);
+            assertThat(rows.keyBy(row -> row.getLong("id")).sortByKey().values().collect())
+                    .isEqualTo(rows(schema));
+            ParquetFiles.write(rows, path("copy" + scale)).saveRecords();
+            assertThat(ParquetFiles.read(session, path("copy" + scale))
+                            .records()
+                            .collect())
+                    .isEqualTo(rows(schema));
+        }
+        Dataset<Row> tooNarrow = stored.records(FLAT.with("amount", ColumnType.decimal(3, 2)));
+        assertThatThrownBy(() -> tooNarrow.writeCsv(path("narrow")).saveRecords())
+                .hasMessageContaining("BigDecimal(3,2)");
+        assertThatThrownBy(() -> tooNarrow.repartition(2).collect()).hasMessageContaining("BigDecimal(3,2)");
+    }
+
     private static void checkReads(Dataset<Row> rows, String reads, SerializableFunction<Row, Object> function)
             throws Exception {
         List<Object> expected = new ArrayList<>();

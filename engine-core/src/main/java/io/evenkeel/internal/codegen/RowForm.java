@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -251,15 +250,6 @@ public sealed interface RowForm extends InputShape {
                 }
             }
             return null;
-        }
-
-        /** Returns whether it is a {@code Row} whose values are those of its parts, without any conversion. */
-        public boolean isPlainRow() {
-            Schema columns = schema;
-            return columns != null
-                    && IntStream.range(0, parts.size())
-                            .allMatch(i -> SchemaRowCode.hasType(
-                                    parts.get(i), columns.column(i).type()));
         }
 
         @Override

@@ -81,9 +81,12 @@ final class SchemaRowCode {
 
     /** Returns whether a row takes the values of a form unchanged. */
     static boolean hasType(RowForm values, ColumnType type) {
-        return Primitives.box(values.valueType()) == type.javaClass()
-                && FieldType.isScalar(type.javaClass())
-                && type.precision() == 0;
+        return Primitives.box(values.valueType()) == type.javaClass() && isPlain(type);
+    }
+
+    /** Returns whether a column holds any value of its class unchanged. */
+    static boolean isPlain(ColumnType type) {
+        return FieldType.isScalar(type.javaClass()) && type.precision() == 0;
     }
 
     private static Object index(Schema schema, List<Integer> columns) {

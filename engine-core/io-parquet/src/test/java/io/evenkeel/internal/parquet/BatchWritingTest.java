@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.record.ColumnType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -279,7 +280,11 @@ class BatchWritingTest {
             }
         }
         RowFormat<Row> withDecimals = CsvFormat.ofRecords(RowClass.of(schema), List.of(), look);
-        assertThatThrownBy(() -> save(session.of(all).repartition(1), withDecimals, true))
+        Dataset<Row> whole = session.of(all).repartition(1);
+        assertThat(files(save(whole, withDecimals, true))).isEqualTo(files(save(whole, withDecimals, false)));
+        Schema wide = Schema.of().with("amount", ColumnType.decimal(38, 30));
+        RowFormat<Row> converting = CsvFormat.ofRecords(RowClass.of(wide), List.of(), look);
+        assertThatThrownBy(() -> save(whole.map(row -> Row.of(wide, 7)).repartition(1), converting, true))
                 .hasStackTraceContaining("takes only batches");
     }
 

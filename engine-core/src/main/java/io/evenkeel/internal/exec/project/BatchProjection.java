@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
+import io.evenkeel.internal.codegen.RowColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
@@ -13,6 +14,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a {@link RowForm} at selected positions into a batch of a {@link RowType}. Where the form and the type have
@@ -28,6 +30,9 @@ final class BatchProjection {
     /** The projections of the parts that the form and the type have in common. */
     private final List<BatchProjection> parts = new ArrayList<>();
 
+    /** The test that {@code Row}s must pass to be taken in parts; null for other forms. */
+    private final @Nullable RowColumns rowColumns;
+
     private final ByteWriter scratch = new ByteWriter(0);
 
     BatchProjection(RecordLoops records, RowForm form, Batch into) {
@@ -35,17 +40,30 @@ final class BatchProjection {
         this.form = form;
         this.into = into;
         RowType rowType = into.rowType();
+        this.rowColumns = form instanceof RowForm.Elements row && hasSchema(rowType.withoutNull(), row)
+                ? RowColumns.of(form).orElse(null)
+                : null;
         if (form instanceof OrNull orNull) {
             parts.add(new BatchProjection(records, orNull.form(), isNullable() ? into.part(0) : into));
-        } else if (isNullable() && (form instanceof Struct || form instanceof RowForm.Logical || isNumber(form))) {
+        } else if (isNullable()
+                && (rowColumns != null
+                        || form instanceof Struct
+                        || form instanceof RowForm.Logical
+                        || isNumber(form))) {
             parts.add(new BatchProjection(records, form, into.part(0)));
-        } else if (form instanceof Struct made
-                && rowType.kind() == RowType.Kind.PARTS
-                && rowType.type() == made.shape().type()) {
-            for (int i = 0; i < made.parts().size(); i++) {
-                parts.add(new BatchProjection(records, made.parts().get(i), into.part(i)));
+        } else if (rowColumns != null
+                || (form instanceof Struct
+                        && rowType.kind() == RowType.Kind.PARTS
+                        && rowType.type() == form.valueType())) {
+            for (int i = 0; i < form.parts().size(); i++) {
+                parts.add(new BatchProjection(records, form.parts().get(i), into.part(i)));
             }
         }
+    }
+
+    private static boolean hasSchema(RowType type, RowForm.Elements row) {
+        return type.kind() == RowType.Kind.PARTS
+                && type.schema().filter(schema -> schema.equals(row.schema())).isPresent();
     }
 
     private boolean isNullable() {
@@ -63,7 +81,9 @@ final class BatchProjection {
         if (form instanceof OrNull orNull) {
             return takePresent(columns[orNull.number()], columns, positions, count);
         } else if (!parts.isEmpty()) {
-            return takeParts(columns, positions, count);
+            return rowColumns == null || isNullable() || rowColumns.accepts(columns, positions, count)
+                    ? takeParts(columns, positions, count)
+                    : encode(columns, positions, count);
         } else if (form instanceof Unread) {
             into.blank();
             return isPrimitive || isNullable() || encode(columns, positions, 1);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
@@ -22,6 +23,9 @@ abstract class FileSink<T> implements ColumnSink {
     private @Nullable ColumnRows last;
 
     private @Nullable RowFilter filter;
+
+    /** The test of that input if it has {@code Row}s. */
+    private @Nullable RowColumns rowColumns;
 
     FileSink(TaskContext context) {
         this.context = context;
@@ -52,7 +56,10 @@ abstract class FileSink<T> implements ColumnSink {
     public final int acceptAll(ColumnRows rows) throws Exception {
         if (!rows.isLike(last)) {
             last = rows;
-            filter = !rows.isMapped() && hasPlainFields(rows.records().form())
+            rowColumns = RowColumns.of(rows.records().form()).orElse(null);
+            filter = !rows.isMapped()
+                            && (rowColumns != null
+                                    || hasPlainFields(rows.records().form()))
                     ? RowFilter.of(rows).orElse(null)
                     : null;
         }
@@ -60,9 +67,25 @@ abstract class FileSink<T> implements ColumnSink {
         if (columnar == null) {
             return rows.push(this);
         }
-        rowCount += columnar.forEach(rows, (positions, count) -> writeAll(new SelectedRows(rows, positions, 0, count)));
+        rowCount += columnar.forEach(rows, (positions, count) -> write(rows, positions, count));
         context.checkCancelled();
         return rows.size();
+    }
+
+    @SuppressWarnings("unchecked") // the rows have the user's declared type
+    private void write(ColumnRows rows, int[] positions, int count) throws Exception {
+        SelectedRows selected = new SelectedRows(rows, positions, 0, count);
+        if (rowColumns == null || rowColumns.accepts(rows.columns(), positions, count)) {
+            writeAll(selected);
+            return;
+        }
+        for (int index = 0; index < count; index++) {
+            try {
+                write((T) selected.row(index));
+            } catch (RuntimeException e) {
+                throw selected.failed(index, e);
+            }
+        }
     }
 
     @Override
@@ -71,9 +94,6 @@ abstract class FileSink<T> implements ColumnSink {
     }
 
     private static boolean hasPlainFields(RowForm form) {
-        if (form instanceof RowForm.Elements values) {
-            return values.isPlainRow();
-        }
         return form instanceof RowForm.Struct struct
                 && RecordShape.isPlain(struct.valueType())
                 && RowClass.isRowClass(struct.valueType())
