@@ -8,6 +8,7 @@ import io.evenkeel.record.Row;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the codec of a value, and rebuilds codecs from their descriptors.
  *
  * <p>A writer uses the codec of its first value. If that rejects a later value (another class, or null), the writer
- * switches once to {@link #tagged}.
+ * switches to a {@linkplain #widened wider} one, and at last to {@link #tagged}.
  *
  * <p>Thread-safe: codecs are cached in concurrent maps. A registry retains the application's classes as long as it is
  * reachable, so each application has its own.
@@ -39,6 +40,9 @@ public final class CodecRegistry {
     private static final int CHOSEN_DEPTH = 9;
 
     private static final int RECORD_DEPTH = 3;
+
+    /** Each combination of these components that have had a value is a codec with generated code of its own. */
+    private static final int MAX_UNDECIDED_PARTS = 3;
 
     private static final Map<Class<?>, Codec<Object>> IMMUTABLES = leafCodecs()
             .filter(leaf -> ConstantClasses.isValue(leaf.type()) && leaf.canonical())
@@ -180,6 +184,9 @@ public final class CodecRegistry {
                     key.add(chosenFor(component, below, isForBatches));
                 }
             }
+        }
+        if (Collections.frequency(key, none) > MAX_UNDECIDED_PARTS) {
+            Collections.replaceAll(key, none, tagged);
         }
         return key.size() == 1
                 ? codec

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.record.ColumnType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.parquet.ParquetCompression;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;

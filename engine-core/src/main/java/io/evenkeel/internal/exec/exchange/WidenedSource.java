@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts batches of pairs to one row type that accepts them all. Confined to the task's thread. */
@@ -42,19 +43,33 @@ public final class WidenedSource implements BatchSource {
         return widened;
     }
 
+    /** The parts are compared too, because a recursive record is split into columns only where it occurs first. */
     private static boolean isSame(RowType one, RowType other) {
-        return one.codec() == null // a primitive component
-                || one.ownCodec().descriptor().equals(other.ownCodec().descriptor());
+        return one.kind() == other.kind()
+                && (one.codec() == null // a primitive component
+                        || one.ownCodec().descriptor().equals(other.ownCodec().descriptor()))
+                && IntStream.range(0, one.parts().size())
+                        .allMatch(i -> isSame(one.parts().get(i), other.parts().get(i)));
     }
 
     private static void widen(Batch rows, Batch into) {
-        if (isSame(rows.rowType(), into.rowType())) {
+        RowType type = rows.rowType();
+        RowType wider = into.rowType();
+        boolean haveParts = type.withoutNull().kind() == RowType.Kind.PARTS
+                && wider.withoutNull().kind() == RowType.Kind.PARTS;
+        if (isSame(type, wider)) {
             into.append(rows);
-        } else if (isSame(rows.rowType(), into.rowType().withoutNull())) {
+        } else if (type.kind() == RowType.Kind.NULLABLE) {
+            if (haveParts && rows.column(0).isAlwaysSet()) {
+                widen(rows.part(0), into);
+            } else {
+                into.recode(rows);
+            }
+        } else if (wider.kind() == RowType.Kind.NULLABLE && (haveParts || isSame(type, wider.withoutNull()))) {
             into.column(0).fill(1);
-            into.part(0).append(rows);
-        } else if (rows.rowType().kind() == RowType.Kind.PARTS && into.rowType().kind() == RowType.Kind.PARTS) {
-            for (int i = 0; i < rows.rowType().parts().size(); i++) {
+            widen(rows, into.part(0));
+        } else if (haveParts) {
+            for (int i = 0; i < type.parts().size(); i++) {
                 widen(rows.part(i), into.part(i));
             }
         } else {
