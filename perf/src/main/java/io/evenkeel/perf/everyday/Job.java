@@ -83,7 +83,11 @@ public final class Job<R> {
                 "monthly-revenue",
                 "newest-accounts",
                 "wide-sales",
-                "partition-events");
+                "partition-events",
+                "weekly-spend",
+                "account-changes",
+                "market-revenue",
+                "class-keys");
     }
 
     /** Returns a job, without loading the classes of the others. */
@@ -135,6 +139,11 @@ public final class Job<R> {
             case "partition-events" ->
                 of(name, Event.class, inputs -> inputs.read(Table.EVENTS, Event.class), Table.EVENTS)
                         .writing(FileFormat.PARQUET, "country");
+            case "weekly-spend" -> of(name, ObjectJobs.WeeklySpend.class, ObjectJobs::weeklySpend, Table.SALES);
+            case "account-changes" ->
+                of(name, ObjectJobs.Difference.class, ObjectJobs::accountChanges, Table.ACCOUNTS, Table.CHANGES);
+            case "market-revenue" -> of(name, ObjectJobs.MarketRevenue.class, ObjectJobs::marketRevenue, Table.ORDERS);
+            case "class-keys" -> of(name, ObjectJobs.MonthlySpend.class, ObjectJobs::classKeys, Table.SALES);
             default -> throw new IllegalArgumentException("there is no job " + name);
         };
     }

@@ -14,6 +14,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,13 +183,22 @@ final class BatchProjection {
         }
     }
 
-    private boolean encode(Vector[] columns, int[] positions, int count) {
+    /** Returns the function from positions to values. A single column of objects needs no generated code. */
+    private IntFunction<@Nullable Object> values(Vector[] columns) {
+        if (form instanceof Column column && !isNumber(form)) {
+            return columns[column.number()]::value;
+        }
         RowAssembler assembler = records.on(form).assembler();
         assembler.preload(columns);
+        return position -> assembler.make(columns, position);
+    }
+
+    private boolean encode(Vector[] columns, int[] positions, int count) {
+        IntFunction<@Nullable Object> values = values(columns);
         long bytes = 0;
         into.size(0);
         for (int row = 0; row < count; row++) {
-            Object value = assembler.make(columns, positions[row]);
+            Object value = values.apply(positions[row]);
             if (bytes > Batch.MAX_BYTES || !into.codec().accepts(value)) {
                 return false;
             }

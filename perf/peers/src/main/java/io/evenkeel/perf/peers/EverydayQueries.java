@@ -176,6 +176,24 @@ final class EverydayQueries {
                 FROM sales JOIN customers ON customer = customers.id
                 """;
             case "partition-events" -> "SELECT * FROM events";
+            case "weekly-spend" -> """
+                SELECT id, customer, sum(price) OVER (
+                  PARTITION BY customer ORDER BY day RANGE BETWEEN INTERVAL 6 DAYS PRECEDING AND CURRENT ROW) AS spent
+                FROM sales WHERE quantity > 7
+                """;
+            case "account-changes" -> """
+                SELECT a.id, c.name, c.balance - a.balance AS amount FROM accounts a JOIN changes c ON a.id = c.id
+                WHERE a.name <> c.name OR a.email IS DISTINCT FROM c.email
+                """;
+            case "market-revenue" -> """
+                SELECT item.sku AS sku, o.buyer.country AS country, CAST(sum(item.quantity) AS BIGINT) AS units,
+                  CAST(sum(item.price * item.quantity) AS DECIMAL(18, 2)) AS revenue
+                FROM (SELECT buyer, explode(items) AS item FROM orders) o GROUP BY 1, 2
+                """;
+            case "class-keys" -> """
+                SELECT customer, CAST(month(day) AS INT) AS month, count(*) AS sales, sum(price) AS spent
+                FROM sales WHERE quantity > 7 GROUP BY 1, 2
+                """;
             default -> throw new IllegalArgumentException("there is no query for the job " + job);
         };
     }
