@@ -2,6 +2,8 @@ package io.evenkeel.internal.codec;
 
 import com.esotericsoftware.kryo.kryo5.DefaultSerializer;
 import com.esotericsoftware.kryo.kryo5.KryoSerializable;
+import com.esotericsoftware.kryo.kryo5.objenesis.instantiator.ObjectInstantiator;
+import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -16,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes a bean as if it were a record: its fields are the components, and its constructor calls the no-argument one and
- * then assigns them. A class qualifies only if that copies it as Kryo would, unless one instance refers to an object twice. Its
+ * Describes a bean as if it were a record: its fields are the components, and its constructor creates an instance as Kryo
+ * does and then assigns them. A class qualifies only if that copies it as Kryo would, unless one instance refers to an object twice. Its
  * fields must hold immutable values, other beans or lists of these, it must not contain itself, and it must not customise its
  * serialisation. Stateless.
  */
@@ -39,6 +41,7 @@ final class BeanShapes {
         if (depth > MAX_DEPTH
                 || type.isRecord()
                 || Modifier.isAbstract(type.getModifiers())
+                || type.isHidden()
                 || Prelinked.isLambda(type)
                 || ClassTraits.isOfJdk(type)
                 || type.isAnnotationPresent(DefaultSerializer.class)
@@ -52,10 +55,7 @@ final class BeanShapes {
                 && ClassTraits.hierarchy(type)
                         .flatMap(ClassTraits::fields)
                         .allMatch(field -> !ClassTraits.isOfJdk(field.getDeclaringClass()) && field.trySetAccessible())
-                && fields.stream().allMatch(field -> isSupported(field, depth))
-                && Arrays.stream(type.getDeclaredConstructors())
-                        .anyMatch(
-                                constructor -> constructor.getParameterCount() == 0 && constructor.trySetAccessible());
+                && fields.stream().allMatch(field -> isSupported(field, depth));
     }
 
     private static boolean isSupported(Field field, int depth) {
@@ -121,13 +121,27 @@ final class BeanShapes {
                 components.add(new RecordShape.Component(
                         declared, lookup.unreflectGetter(field).asType(getter)));
             }
-            Constructor<?> constructor = type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            MethodHandle create = lookup.unreflectConstructor(constructor).asType(MethodType.methodType(Object.class));
             return new RecordShape(
-                    type, List.copyOf(components), MethodHandles.foldArguments(assign, create), false, false);
+                    type,
+                    List.copyOf(components),
+                    MethodHandles.foldArguments(assign, instantiator(type, lookup)),
+                    false,
+                    false);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type.getName() + " is neither a record nor a bean", e);
         }
+    }
+
+    /** Returns a handle that calls the no-argument constructor, or else no constructor at all. */
+    private static MethodHandle instantiator(Class<?> type, MethodHandles.Lookup lookup)
+            throws ReflectiveOperationException {
+        MethodType creating = MethodType.methodType(Object.class);
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (constructor.getParameterCount() == 0 && constructor.trySetAccessible()) {
+                return lookup.unreflectConstructor(constructor).asType(creating);
+            }
+        }
+        return lookup.findVirtual(ObjectInstantiator.class, "newInstance", creating)
+                .bindTo(new StdInstantiatorStrategy().newInstantiatorOf(type));
     }
 }

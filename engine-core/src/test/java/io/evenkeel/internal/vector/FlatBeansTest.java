@@ -205,6 +205,27 @@ final class FlatBeansTest {
         }
     }
 
+    private static final class Immutable {
+        private final long id;
+        private final String name;
+
+        Immutable(long id, String name) {
+            this.id = id + 1;
+            this.name = name.trim();
+        }
+    }
+
+    @Test
+    void aClassWithoutANoArgumentConstructorIsRebuiltWithoutItsOwn() {
+        BatchBuilder builder = BatchBuilder.ofValues(codecs);
+        builder.add(new Immutable(1, " a"));
+
+        assertThat(builder.rowType().isBean()).isTrue();
+        Immutable copy = (Immutable) builder.build().value(0);
+        assertThat(copy.id).isEqualTo(2);
+        assertThat(copy.name).isEqualTo("a");
+    }
+
     @Test
     void otherClassesAndStoredDataKeepKryo() {
         assertThat(codecs.widened(null, new Chain()).descriptor()).isEqualTo("kryo");
