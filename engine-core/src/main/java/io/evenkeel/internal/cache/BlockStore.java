@@ -102,18 +102,20 @@ public final class BlockStore implements CachedBlocks {
     public Records<Object> readOrKeep(
             BlockId.DatasetBlock id, StorageLevel level, TaskAttemptId reader, Runnable check, RowsSource source)
             throws Exception {
-        return readOrKeep(id, level, false, reader, check, source);
+        return readOrKeep(id, level, false, null, reader, check, source);
     }
 
     /**
      * Returns the rows of a partition of any cache, temporary or not.
      *
      * @param isTemporary whether the engine added the cache, so that rows which can't be serialized are held as objects
+     * @param lostMessage the error if a temporary cache lacks rows that it has written to disk; null to recompute them
      */
     public Records<Object> readOrKeep(
             BlockId.DatasetBlock id,
             StorageLevel level,
             boolean isTemporary,
+            @Nullable String lostMessage,
             TaskAttemptId reader,
             Runnable check,
             RowsSource source)
@@ -132,6 +134,9 @@ public final class BlockStore implements CachedBlocks {
         try {
             if (isTemporary) {
                 TemporaryRows temporary = TemporaryRows.of(rows, codecs);
+                if (lostMessage != null && temporary.areSerializable()) {
+                    throw new EngineException(ErrorCode.INPUT_UNREADABLE, lostMessage);
+                }
                 return temporary.areSerializable()
                         ? new BlockWriter(this, id, level, reader, check).keepOnDiskOrFail(temporary)
                         : new BlockWriter(this, id, StorageLevel.MEMORY_ONLY, reader, check).keep(temporary);

@@ -14,7 +14,6 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
-import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.storage.StorageLevel;
@@ -287,8 +286,6 @@ public final class Materializations {
 
     /** The optimizer may remove the shuffles of such a join. */
     private static boolean mayBeBroadcast(ReduceNode reduce) {
-        return reduce.operator() instanceof ReduceOperator.ConditionalJoin
-                || (reduce.operator() instanceof ReduceOperator.Join join
-                        && join.type().emitsPairs());
+        return JoinDecisions.isShuffleJoin(reduce);
     }
 }

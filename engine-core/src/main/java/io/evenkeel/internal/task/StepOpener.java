@@ -1,8 +1,6 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Cleanup;
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
@@ -207,12 +205,10 @@ final class StepOpener implements Closeable {
                             input().block(step.dataset()),
                             step.level(),
                             step.isTemporary(),
+                            step.lostMessage(),
                             task.attempt(),
                             task::checkCancelled,
                             () -> {
-                                if (step.lostMessage() != null) {
-                                    throw new EngineException(ErrorCode.INPUT_UNREADABLE, step.lostMessage());
-                                }
                                 isComputed[0] = true;
                                 return new Path(input).open();
                             });

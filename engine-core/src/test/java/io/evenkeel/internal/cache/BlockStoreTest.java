@@ -232,6 +232,7 @@ class BlockStoreTest {
                                 id,
                                 StorageLevel.DISK_ONLY,
                                 true,
+                                null,
                                 attempt(0),
                                 () -> {},
                                 () -> new IteratorRecords<>(rows(id, 200).iterator())))

@@ -74,6 +74,18 @@ class LostTemporaryCopyTest {
     }
 
     @Test
+    void rowsThatCannotBeWrittenAreRecomputed() {
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "1")) {
+            EngineSession session = cluster.session();
+            Dataset<Object> rows = session.range(0, 10)
+                    .<Object>map(n -> n == 0 ? UUID.randomUUID() : Thread.currentThread())
+                    .indeterminate();
+            assertThat(rows.cartesian(session.range(0, 4).repartition(4)).count())
+                    .isEqualTo(40);
+        }
+    }
+
+    @Test
     void otherRowsAreRecomputed() {
         try (TestCluster cluster = TestCluster.of(1, 1, directory)) {
             Switch calls = new Switch("calls" + UUID.randomUUID());

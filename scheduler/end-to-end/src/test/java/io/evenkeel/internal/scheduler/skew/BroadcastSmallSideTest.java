@@ -8,6 +8,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +153,31 @@ class BroadcastSmallSideTest {
                 }
                 assertThat(session.textFile(output.toString()).countByValue()).isEqualTo(Map.of("Rome", 5_000L));
             }
+        }
+    }
+
+    @Test
+    void aFunctionBelowABroadcastSemiJoinRunsOnceForTheSampleAndTheSort() throws IOException {
+        List<Sale> sales =
+                IntStream.range(0, 3_000).mapToObj(i -> new Sale(i % 10, i)).toList();
+        Path large = write(directory.resolve("sales.csv"), "shop,cents", sales);
+        Path small = write(directory.resolve("shops.csv"), "shop,city", List.of(new Shop(1, "Rome")));
+        try (TestCluster cluster = cluster(directory)) {
+            EngineSession session = cluster.session();
+            LongAccumulator calls = session.longAccumulator("calls");
+            Dataset<Sale> counted = session.csv(large.toString())
+                    .records(Sale.class)
+                    .map(sale -> {
+                        calls.add(1);
+                        return sale;
+                    });
+            Dataset<Sale> sorted = counted.keyBy(Sale::shop)
+                    .semiJoin(session.csv(small.toString()).records(Shop.class).keyBy(Shop::shop))
+                    .values()
+                    .sortBy(Sale::cents);
+            assertThat(sorted.collect())
+                    .isEqualTo(sales.stream().filter(sale -> sale.shop() == 1).toList());
+            assertThat(calls.value()).isEqualTo(sales.size());
         }
     }
 
