@@ -170,7 +170,7 @@ final class MatchIndex {
             long prefix = hasPrefix ? ObjectPrefix.of(time) : 0;
             for (int end = to; first < end; ) {
                 int middle = (first + end) >>> 1;
-                boolean isLater = hasPrefix && prefixes[middle] != prefix
+                boolean isLater = (hasPrefix && prefixes[middle] != prefix)
                         ? prefixes[middle] > prefix
                         : NaturalOrder.compare(lows[middle], time) > 0;
                 if (isLater) {

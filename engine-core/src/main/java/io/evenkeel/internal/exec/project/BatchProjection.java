@@ -82,9 +82,8 @@ final class BatchProjection {
         if (form instanceof OrNull orNull) {
             return takePresent(columns[orNull.number()], columns, positions, count);
         } else if (!parts.isEmpty()) {
-            return rowColumns == null || isNullable() || rowColumns.accepts(columns, positions, count)
-                    ? takeParts(columns, positions, count)
-                    : encode(columns, positions, count);
+            boolean isUnchanged = rowColumns == null || isNullable() || rowColumns.accepts(columns, positions, count);
+            return isUnchanged ? takeParts(columns, positions, count) : encode(columns, positions, count);
         } else if (form instanceof Unread) {
             into.blank();
             return isPrimitive || isNullable() || encode(columns, positions, 1);

@@ -117,6 +117,7 @@ public sealed interface FrameBound extends Serializable {
         }
 
         @Override
+        @SuppressWarnings("JavaLocalDateTimeGetNano") // the seconds are in the epoch second
         public int compare(Object from, Object to) {
             Duration distance = from instanceof LocalDateTime start && to instanceof LocalDateTime end
                     ? Duration.ofSeconds(
