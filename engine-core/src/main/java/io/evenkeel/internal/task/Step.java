@@ -126,7 +126,7 @@ public sealed interface Step extends Serializable {
      *
      * @param dataset identifies the cached rows
      * @param isTemporary whether the engine added the cache, and not the program
-     * @param lostMessage the error if the rows are not cached; null if they are computed then
+     * @param lostMessage the error if serializable rows are not cached; null if they are computed then
      */
     record CacheStep(
             int input,

@@ -422,12 +422,15 @@ public final class Dictionary {
         return size > CACHED_ENTRIES;
     }
 
-    /** Prefetches what {@link #value} reads for {@code ids[from..to)}: the remembered object, or else the entry. */
+    /**
+     * Prefetches what {@link #value} reads for {@code ids[from..to)}: the remembered object, or else the entry. The words of rows
+     * that a filter has rejected need not be valid ids.
+     */
     int prefetchValues(long[] ids, int from, int to) {
         @Nullable Object[] known = objects;
         int sum = 0;
-        for (int i = from; i < to && !hasUnencoded; i++) {
-            int id = (int) ids[i];
+        for (int i = from; i < Math.min(to, ids.length) && !hasUnencoded; i++) {
+            int id = (ids[i] > 0 && ids[i] < size) ? (int) ids[i] : 0;
             Object value = id < known.length ? known[id] : null;
             sum += value == null ? prefetch(id) : value instanceof String text ? text.length() : 0;
         }

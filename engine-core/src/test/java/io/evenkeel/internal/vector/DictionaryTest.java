@@ -36,6 +36,15 @@ class DictionaryTest {
     }
 
     @Test
+    void prefetchingIgnoresWordsThatAreNoIds() {
+        Dictionary values = Dictionary.of(STRINGS);
+        VALUES.forEach(values::add);
+
+        assertThat(values.prefetchValues(new long[] {-1, 0, values.size(), 1L << 40}, 0, 9))
+                .isZero();
+    }
+
+    @Test
     void onlyADictionaryThatIsNotFlatRemembersObjects() {
         Dictionary repeated = Dictionary.of(STRINGS);
         Dictionary flat = Dictionary.flat(STRINGS, 0, 0);
