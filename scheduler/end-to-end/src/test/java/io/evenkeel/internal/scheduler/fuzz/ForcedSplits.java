@@ -46,15 +46,13 @@ public final class ForcedSplits implements EventListener {
                         .config("evenkeel.memory.failOnLeak", "true")
                         .listener(counter)
                         .build()) {
-            Seeds.each(
+            Seeds.untilCovered(
                     test,
                     plans,
                     seed -> assertThat(OrderedPlan.run(session, directory, seed))
-                            .isEqualTo(OrderedPlan.run(oracle, directory, seed)));
+                            .isEqualTo(OrderedPlan.run(oracle, directory, seed)),
+                    () -> assertThat(counter.splits.get()).as("splits").isGreaterThan(plans / 2));
         }
-        System.out.println(test + ": " + counter.splits + " splits in " + plans + " plans");
-        assertThat(Seeds.isReplay() || counter.splits.get() > plans / 2)
-                .as("splits")
-                .isTrue();
+        System.out.println(test + ": " + counter.splits + " splits");
     }
 }
