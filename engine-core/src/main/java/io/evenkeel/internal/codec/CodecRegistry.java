@@ -169,20 +169,22 @@ public final class CodecRegistry {
     }
 
     /** Chooses codecs for the components that may be of any class, such as key and value of a pair. */
-    private Codec<Object> narrowed(RecordCodec codec, Object value, int depth, boolean isForBatches) {
+    private Codec<Object> narrowed(RecordCodec codec, @Nullable Object value, int depth, boolean isForBatches) {
         List<Codec<Object>> key = new ArrayList<>();
         key.add(codec);
         int below = depth - (isForBatches && value instanceof Pair ? 1 : RECORD_DEPTH);
-        for (RecordCodec.Part part : codec.parts()) {
-            if (RecordCodec.isOpen(part)) {
-                Object component = part.component().valueOf(value);
-                if (depth <= 0) {
-                    key.add(tagged);
-                } else if (component == null) {
-                    key.add(forNull(part.component().type(), isForBatches));
-                } else {
-                    key.add(chosenFor(component, below, isForBatches));
-                }
+        for (int index : codec.inferredParts(isForBatches)) {
+            RecordCodec.Part part = codec.parts().get(index);
+            Object component = value == null ? null : part.component().valueOf(value);
+            RecordCodec nested = RecordCodec.declaredRecord(part);
+            if (nested != null) {
+                key.add(narrowed(nested, component, depth, isForBatches));
+            } else if (depth <= 0) {
+                key.add(tagged);
+            } else if (component == null) {
+                key.add(forNull(part.component().type(), isForBatches));
+            } else {
+                key.add(chosenFor(component, below, isForBatches));
             }
         }
         if (Collections.frequency(key, none) > MAX_UNDECIDED_PARTS) {
@@ -266,13 +268,10 @@ public final class CodecRegistry {
     private Codec<Object> coveringParts(RecordCodec one, RecordCodec other) {
         RecordCodec general = (RecordCodec) forClass(one.shape().type());
         List<Codec<Object>> chosen = new ArrayList<>();
-        for (int i = 0; i < general.parts().size(); i++) {
-            if (RecordCodec.isOpen(general.parts().get(i))) {
-                Codec<Object> ofOne = Objects.requireNonNull(one.parts().get(i).codec());
-                Codec<Object> ofOther =
-                        Objects.requireNonNull(other.parts().get(i).codec());
-                chosen.add(withoutNull(covering(ofOne, ofOther).orElse(tagged)));
-            }
+        for (int i : general.inferredParts(!isForFiles)) {
+            Codec<Object> ofOne = Objects.requireNonNull(one.parts().get(i).codec());
+            Codec<Object> ofOther = Objects.requireNonNull(other.parts().get(i).codec());
+            chosen.add(withoutNull(covering(ofOne, ofOther).orElse(tagged)));
         }
         return narrowed(general, chosen);
     }
@@ -366,7 +365,7 @@ public final class CodecRegistry {
         }
         List<Codec<Object>> chosen =
                 descriptor.chosen().stream().map(this::fromDescriptor).toList();
-        if (chosen.size() != codec.parts().stream().filter(RecordCodec::isOpen).count()) {
+        if (chosen.size() != codec.inferredParts(false).length && chosen.size() != codec.inferredParts(true).length) {
             throw new MalformedEncodingException("record " + type.getName() + " does not have " + chosen.size()
                     + " components" + " that may be of any class");
         }

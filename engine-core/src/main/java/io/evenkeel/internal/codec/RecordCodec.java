@@ -5,8 +5,12 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,9 @@ final class RecordCodec implements Codec<Object> {
     private Part[] chosen = {};
 
     private Skip[] skips = {};
+
+    /** Computed on first use, when the codecs of nested records are linked too. */
+    private volatile int @Nullable [] inferred;
 
     /** Generated when the first record is written or read. */
     private volatile @Nullable RecordBytes bytes;
@@ -218,15 +225,61 @@ final class RecordCodec implements Codec<Object> {
     }
 
     /**
-     * Returns a copy of this codec in which the components that may be of any class use the given codecs, in component
-     * order.
+     * Returns the indexes of the components whose codecs can be inferred from a value. First come those that may be of any
+     * class. For batches, the declared records follow that have such components themselves.
      */
+    int[] inferredParts(boolean isForBatches) {
+        int[] all = inferred;
+        if (all == null) {
+            all = IntStream.concat(indexes(RecordCodec::isOpen), indexes(part -> hasOpenParts(part, new HashSet<>())))
+                    .toArray();
+            inferred = all;
+        }
+        int count = all.length;
+        while (!isForBatches && count > 0 && !isOpen(parts.get(all[count - 1]))) {
+            count--;
+        }
+        return count == all.length ? all : Arrays.copyOf(all, count);
+    }
+
+    private IntStream indexes(Predicate<Part> condition) {
+        return IntStream.range(0, parts.size()).filter(i -> condition.test(parts.get(i)));
+    }
+
+    /** Returns whether a component is a record with an open component at any depth, and without a recursive one. */
+    private static boolean hasOpenParts(Part part, Set<RecordCodec> seen) {
+        RecordCodec nested = declaredRecord(part);
+        return nested != null
+                && !nested.isRecursive(new HashSet<>())
+                && seen.add(nested)
+                && nested.parts.stream().anyMatch(inner -> isOpen(inner) || hasOpenParts(inner, seen));
+    }
+
+    private boolean isRecursive(Set<RecordCodec> enclosing) {
+        if (!enclosing.add(this)) {
+            return true;
+        }
+        boolean isRecursive = parts.stream()
+                .map(RecordCodec::declaredRecord)
+                .anyMatch(nested -> nested != null && nested.isRecursive(enclosing));
+        enclosing.remove(this);
+        return isRecursive;
+    }
+
+    /** Returns the codec of a component that is declared as a record; otherwise null. */
+    static @Nullable RecordCodec declaredRecord(Part part) {
+        return part.codec() instanceof NullableCodec nullable && nullable.ofValues() instanceof RecordCodec nested
+                ? nested
+                : null;
+    }
+
+    /** Returns a copy of this codec in which the first {@link #inferredParts} use the given codecs. */
     RecordCodec narrowed(List<Codec<Object>> chosen, String narrowedDescriptor) {
         RecordCodec narrowed = new RecordCodec(shape, narrowedDescriptor, isForFiles);
-        List<Part> replaced = new ArrayList<>();
-        int next = 0;
-        for (Part part : parts) {
-            replaced.add(isOpen(part) ? new Part(part.component(), chosen.get(next++), true) : part);
+        List<Part> replaced = new ArrayList<>(parts);
+        int[] indexes = inferredParts(true);
+        for (int i = 0; i < chosen.size(); i++) {
+            replaced.set(indexes[i], new Part(parts.get(indexes[i]).component(), chosen.get(i), true));
         }
         narrowed.link(replaced);
         narrowed.settleCanonical();

@@ -9,7 +9,8 @@ import java.util.List;
  * <pre>
  * record:FINGERPRINT:LENGTH:CLASS            each component by the codec of its declared class
  * record:FINGERPRINT:LENGTH:CLASS:LENGTH:DESCRIPTOR…
- *                                            components that may be of any class by these codecs, in their order
+ *                                            components that may be of any class by these codecs, in their order;
+ *                                            in batches, those of nested records that have such components follow
  * </pre>
  *
  * @param fingerprint of {@link RecordShape#fingerprint}: another version of the class has another descriptor
