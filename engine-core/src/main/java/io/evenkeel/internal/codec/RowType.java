@@ -165,6 +165,14 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return kind == Kind.PARTS && !type.isRecord() && !type.isArray();
     }
 
+    /** Returns whether the values may contain objects of the application's classes other than records and enums. */
+    public boolean mayHoldObjects() {
+        if (kind == Kind.ENCODED) {
+            return !(codec instanceof LeafCodec<?> || codec instanceof NoneCodec);
+        }
+        return schema().isEmpty() && (isBean() || parts.stream().anyMatch(RowType::mayHoldObjects));
+    }
+
     /** Returns whether its codec may reject a value although each part fits its columns. */
     public boolean checksWholeValues() {
         return codec instanceof RecordCodec record && record.hasRequirement();

@@ -50,6 +50,13 @@ public final class StructuralEquality {
         }
     }
 
+    /** Does {@link #checkCopy} if the key has transient fields. One such key says nothing about the next one. */
+    public static void checkTransientFields(@Nullable Object key, Codec<Object> codec) {
+        if (TransientFields.mayBeIn(key)) {
+            checkCopy(key, codec);
+        }
+    }
+
     /**
      * Rejects a key whose hash or equality changes in a round trip through a codec, because rows with equal keys would
      * not match in another task.
@@ -71,7 +78,7 @@ public final class StructuralEquality {
                     key.getClass().getName() + " can't be a key: a copy of " + key
                             + (hasOtherHash ? " has another hashCode" : " is not equal to it")
                             + ", so equal keys would not match; equals and hashCode must depend only"
-                            + " on the key's contents");
+                            + " on the key's contents, and not on transient fields");
         }
     }
 }

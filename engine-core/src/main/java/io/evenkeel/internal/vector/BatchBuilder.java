@@ -36,6 +36,7 @@ public final class BatchBuilder {
     /** Null until the row type is known. */
     private @Nullable ColumnWriter writer;
 
+    private boolean checksEachKey;
     private int size;
     private long bytes;
 
@@ -79,9 +80,17 @@ public final class BatchBuilder {
         if (written < 0) {
             return false;
         }
+        check(row);
         size++;
         bytes += written;
         return true;
+    }
+
+    /** Rejects a key that the row type accepts, but whose copy would be another key. Call it for keys that are not added. */
+    public void check(@Nullable Object key) {
+        if (checksEachKey) {
+            StructuralEquality.checkTransientFields(key, batch.codec());
+        }
     }
 
     /** Drops the row that was added last. */
@@ -115,6 +124,7 @@ public final class BatchBuilder {
     void begin(RowType type) {
         batch = new Batch(type);
         writer = ColumnWriter.of(batch);
+        checksEachKey = checksEquality && type.mayHoldObjects();
         clear();
     }
 

@@ -14,6 +14,7 @@ import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,10 @@ final class BatchBuilderTest {
             boolean flag, byte tiny, short small, char letter, int number, long large, float ratio, double share) {}
 
     record Nested(String name, Numbers numbers, Object any, Nested next) {}
+
+    record Money(BigDecimal amount, Object note) {}
+
+    record Priced(int units, Money price, Money tax) {}
 
     record Validated(int positive) {
         Validated {
@@ -55,6 +60,7 @@ final class BatchBuilderTest {
             bits -> LocalDate.ofEpochDay(bits % 10_000),
             bits -> new Validated((int) bits),
             BatchBuilderTest::numbers,
+            bits -> new Priced((int) bits, money(bits), money(bits / 7)),
             bits -> Pair.of(bits, bits % 50 == 0 ? null : "v" + bits),
             bits -> Pair.of(bits % 500 == 0 ? "another class" : bits, numbers(bits)),
             bits -> new Nested(
@@ -68,6 +74,11 @@ final class BatchBuilderTest {
 
     private static Numbers numbers(long bits) {
         return new Numbers(bits < 0, (byte) bits, (short) bits, (char) bits, (int) bits, bits, -bits / 3f, bits / 7.0);
+    }
+
+    private static Money money(long bits) {
+        Object note = bits % 60 == 1 ? (Object) bits : bits % 3 == 0 ? null : "note";
+        return bits % 4 == 0 ? null : new Money(bits % 5 == 0 ? null : BigDecimal.valueOf(bits, 2), note);
     }
 
     /** Returns rows that are mostly of one kind. */
@@ -107,6 +118,22 @@ final class BatchBuilderTest {
                 builder.clear();
             }
         });
+    }
+
+    @Test
+    void decimalsInNestedRecordsAreWordsEvenIfTheFirstIsNull() {
+        BatchBuilder builder = BatchBuilder.ofKeys(codecs);
+        List<Priced> rows = List.of(new Priced(1, null, null), new Priced(2, new Money(BigDecimal.TEN, "a"), null));
+        rows.forEach(builder::add);
+
+        RowType price = builder.rowType().parts().get(1).withoutNull();
+        assertThat(price.parts().get(0).withoutNull().kind()).isEqualTo(RowType.Kind.LOGICAL);
+        assertThat(builder.rowType().mayHoldObjects()).isFalse();
+        assertThat(objects(builder.build())).isEqualTo(rows);
+        CodecRegistry other = new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()));
+        assertThat(RowType.of(other.fromDescriptor(builder.rowType().ownCodec().descriptor()))
+                        .columns())
+                .isEqualTo(builder.rowType().columns());
     }
 
     @Test

@@ -117,6 +117,7 @@ class AggregationInput implements ColumnSink {
             buffer(value);
         } else {
             flush();
+            keys.check(key);
             aggregation.add(keyType, key, value);
         }
     }

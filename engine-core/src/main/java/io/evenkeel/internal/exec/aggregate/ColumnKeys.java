@@ -120,7 +120,7 @@ final class ColumnKeys {
             builder.widen(key(rows, values));
         }
         Batch keys = gathered();
-        if (part == null ? values.copyKeysTo(keys) : part.project(rows, values.positions(), values.size(), keys)) {
+        if (part == null ? values.copyKeysTo(keys) : part.projectKeys(rows, values.positions(), values.size(), keys)) {
             return keys;
         }
         for (; position < values.size(); position++) {
@@ -173,6 +173,7 @@ final class ColumnKeys {
 
     private void memoize(Memo into, @Nullable Object key) {
         builder.widen(key);
+        builder.check(key);
         widened(into).add(key, scratch);
     }
 

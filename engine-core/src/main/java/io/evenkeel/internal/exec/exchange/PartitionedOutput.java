@@ -162,7 +162,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             pairs = into;
         }
         RowProjection key = columnar.key();
-        if ((key != null && !key.project(rows, positions, count, into.keys()))
+        if ((key != null && !key.projectKeys(rows, positions, count, into.keys()))
                 || !columnar.value().project(rows, positions, count, into.values())) {
             return false;
         }

@@ -70,7 +70,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
             pairs.blank();
             pairs.size(count);
             boolean fits = (type.matchesNull() || !pairs.keys().codec().accepts(null))
-                    && columns.key().project(rows, positions, count, pairs.keys())
+                    && columns.key().projectKeys(rows, positions, count, pairs.keys())
                     && (!type.emitsPairs() || columns.value().project(rows, positions, count, pairs.values()))
                     && count <= pairs.rowsAtATime();
             if (!fits) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
@@ -9,6 +10,7 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowProjection {
     private final RecordLoops records;
     private final RowForm form;
+    private final boolean hasObjects;
     private final SerializableFunction<Object, Object> function;
     private final @Nullable ComputedColumns computed;
     private VectorWriter @Nullable [] writers;
@@ -35,6 +38,9 @@ public final class RowProjection {
         this.computed = computed;
         this.records = records;
         this.form = form;
+        this.hasObjects = Arrays.stream(form.types())
+                .anyMatch(type ->
+                        type != null && !type.isPrimitive() && !type.isEnum() && !ConstantClasses.isValue(type));
     }
 
     /** Returns the projection for rows like these; empty if the function is impure or computes mutable values. */
@@ -95,6 +101,11 @@ public final class RowProjection {
         boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);
         return isTaken;
+    }
+
+    /** Works like {@link #project}, but leaves keys with objects that a copy may change to a {@code BatchBuilder}. */
+    public boolean projectKeys(ColumnRows rows, int[] positions, int count, Batch into) {
+        return !(hasObjects && into.rowType().mayHoldObjects()) && project(rows, positions, count, into);
     }
 
     /** A separate method, so that the JIT does not compile it into the code for each batch. */

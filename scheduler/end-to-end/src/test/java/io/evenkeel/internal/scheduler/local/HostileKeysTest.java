@@ -452,6 +452,51 @@ class HostileKeysTest {
         }
     }
 
+    /** A copy loses the number, which changes nothing for the first key. */
+    private static final class Forgetful implements Serializable {
+
+        private final String name = "key";
+        private final transient int number;
+
+        Forgetful(int number) {
+            this.number = number;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Forgetful same && same.name.equals(name) && same.number == number;
+        }
+
+        @Override
+        public int hashCode() {
+            return number;
+        }
+    }
+
+    @Test
+    void keysThatCompareATransientFieldAreRefusedWhicheverComesFirst() {
+        onTwoExecutors(false, session -> {
+            Dataset<Long> numbers = session.range(0, 30).coalesce(1);
+            Dataset<Pair<Object, Long>> cached = session.range(0, 4_000)
+                    .coalesce(1)
+                    .map(n -> Pair.<Object, Long>of(new Forgetful(n < 3_000 ? 0 : 1), n))
+                    .cache();
+            cached.count();
+            for (var rows : List.of(
+                    cached.mapToPair(pair -> pair),
+                    numbers.<Object>keyBy(n -> new Forgetful(n.intValue())),
+                    numbers.<Object>keyBy(n -> Pair.of("a", new Forgetful(n.intValue()))),
+                    numbers.<Object>keyBy(n -> n == 0 ? List.of() : List.of(new Forgetful(n.intValue()))))) {
+                for (Dataset<?> shuffled : List.of(rows.join(rows), rows.groupByKey(), rows.reduceByKey(Long::sum))) {
+                    assertThatThrownBy(shuffled::collect)
+                            .isInstanceOf(EngineException.class)
+                            .hasMessageContaining("can't be a key")
+                            .hasMessageContaining("transient");
+                }
+            }
+        });
+    }
+
     @Test
     void keysWhoseCopiesHaveAnotherHashAreRefused() {
         onTwoExecutors(false, session -> {
