@@ -27,19 +27,7 @@ final class ColumnValues {
     private ColumnValues() {}
 
     static @Nullable Object convert(Schema.Column column, @Nullable Object value) {
-        ColumnType type = column.type();
-        return value != null && value.getClass() == type.javaClass() && needsNoConversion(type, value)
-                ? value
-                : convert(column.name(), type, value);
-    }
-
-    /** @param value has the class of the type */
-    private static boolean needsNoConversion(ColumnType type, Object value) {
-        if (type.precision() > 0) {
-            BigDecimal decimal = (BigDecimal) value;
-            return decimal.scale() == type.scale() && decimal.precision() <= type.precision();
-        }
-        return !(value instanceof Row || value instanceof byte[] || type.javaClass() == Object.class);
+        return convert(column.name(), column.type(), value);
     }
 
     private static @Nullable Object convert(String column, ColumnType type, @Nullable Object given) {
@@ -58,10 +46,18 @@ final class ColumnValues {
         } else if (wanted == Map.class) {
             return map(column, type, value);
         }
-        Object scalar = value.getClass() == wanted && type.precision() == 0
+        Object scalar = value.getClass() == wanted && fitsPrecision(type, value)
                 ? value
                 : ScalarConversions.convert(value, type).orElseThrow(() -> mismatch(column, type, value));
         return scalar instanceof byte[] bytes ? bytes.clone() : scalar;
+    }
+
+    /** @param value has the class of the type */
+    private static boolean fitsPrecision(ColumnType type, Object value) {
+        return type.precision() == 0
+                || (value instanceof BigDecimal decimal
+                        && decimal.scale() == type.scale()
+                        && decimal.precision() <= type.precision());
     }
 
     /** Returns the type that a value has in a column of any type. */

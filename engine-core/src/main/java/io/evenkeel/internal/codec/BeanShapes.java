@@ -136,10 +136,9 @@ final class BeanShapes {
     private static MethodHandle instantiator(Class<?> type, MethodHandles.Lookup lookup)
             throws ReflectiveOperationException {
         MethodType creating = MethodType.methodType(Object.class);
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            if (constructor.getParameterCount() == 0 && constructor.trySetAccessible()) {
-                return lookup.unreflectConstructor(constructor).asType(creating);
-            }
+        Optional<Constructor<?>> constructor = ClassTraits.noArgumentConstructor(type);
+        if (constructor.isPresent()) {
+            return lookup.unreflectConstructor(constructor.get()).asType(creating);
         }
         return lookup.findVirtual(ObjectInstantiator.class, "newInstance", creating)
                 .bindTo(new StdInstantiatorStrategy().newInstantiatorOf(type));

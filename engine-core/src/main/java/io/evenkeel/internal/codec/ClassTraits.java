@@ -4,11 +4,13 @@ import java.io.Externalizable;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -55,6 +57,13 @@ final class ClassTraits {
                         || hierarchy(type)
                                 .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
                                 .anyMatch(field -> field.getName().equals("serialPersistentFields")));
+    }
+
+    /** Returns the constructor that creates a copy, if there is one. Otherwise a copy is created without a constructor. */
+    static Optional<Constructor<?>> noArgumentConstructor(Class<?> type) {
+        return Arrays.stream(type.getDeclaredConstructors())
+                .filter(constructor -> constructor.getParameterCount() == 0 && constructor.trySetAccessible())
+                .findAny();
     }
 
     /** Returns whether the class or a superclass declares this method. */

@@ -161,18 +161,17 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
     @SuppressWarnings("rawtypes") // as Kryo declares it
     protected ObjectInstantiator newInstantiator(Class raw) {
         Class<?> type = raw;
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            if (constructor.getParameterCount() == 0 && constructor.trySetAccessible()) {
-                Object[] noArguments = {};
-                return () -> {
-                    try {
-                        return constructor.newInstance(noArguments);
-                    } catch (ReflectiveOperationException e) {
-                        throw new KryoException("the constructor of " + type.getName() + " failed", e);
-                    }
-                };
-            }
+        Constructor<?> constructor = ClassTraits.noArgumentConstructor(type).orElse(null);
+        if (constructor == null) {
+            return new StdInstantiatorStrategy().newInstantiatorOf(type);
         }
-        return new StdInstantiatorStrategy().newInstantiatorOf(type);
+        Object[] noArguments = {};
+        return () -> {
+            try {
+                return constructor.newInstance(noArguments);
+            } catch (ReflectiveOperationException e) {
+                throw new KryoException("the constructor of " + type.getName() + " failed", e);
+            }
+        };
     }
 }

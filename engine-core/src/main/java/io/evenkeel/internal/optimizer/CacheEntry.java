@@ -41,7 +41,7 @@ final class CacheEntry {
     }
 
     /** Returns whether the engine created the cache, and not the program. */
-    boolean isTemporary() {
+    boolean isInternal() {
         return kind != CacheNode.Kind.PERSISTED;
     }
 

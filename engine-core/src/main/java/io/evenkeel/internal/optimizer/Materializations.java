@@ -267,7 +267,7 @@ public final class Materializations {
         List<PlanNode> recomputed = PlanOrder.of(rows, node -> {
             boolean isStored = node instanceof CacheNode cached
                     ? factory.isPersisted(cached) && !cached.isReplaceable()
-                    : node instanceof ReduceNode reduce && !acrossShuffles && !mayBeBroadcast(reduce);
+                    : node instanceof ReduceNode reduce && !acrossShuffles && !JoinDecisions.isShuffleJoin(reduce);
             return isStored || caches.isPersisted(node) ? List.of() : node.inputs();
         });
         return recomputed.stream().allMatch(node -> caches.isPersisted(node) || Purity.hasPureFunctions(node));
@@ -276,16 +276,11 @@ public final class Materializations {
     /** Returns whether each task that reads the rows could recompute a lost partition of a cache in its own way. */
     private boolean readsIndeterminateCache(PlanNode rows) {
         Predicate<PlanNode> isStable = node -> node.determinism() != Determinism.INDETERMINATE
-                || (node instanceof ReduceNode reduce && !mayBeBroadcast(reduce))
+                || (node instanceof ReduceNode reduce && !JoinDecisions.isShuffleJoin(reduce))
                 || (node instanceof CacheNode cache && cache.forbidsRecomputation());
         return PlanOrder.of(rows, node -> isStable.test(node) ? List.of() : node.inputs()).stream()
                 .filter(isStable.negate())
                 .anyMatch(node -> node instanceof CacheNode
                         || factory.optimizer().caches().isPersisted(node));
-    }
-
-    /** The optimizer may remove the shuffles of such a join. */
-    private static boolean mayBeBroadcast(ReduceNode reduce) {
-        return JoinDecisions.isShuffleJoin(reduce);
     }
 }

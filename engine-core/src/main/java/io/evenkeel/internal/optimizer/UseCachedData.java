@@ -62,7 +62,7 @@ final class UseCachedData implements Rule {
         synchronized (registry) {
             return node instanceof CacheNode cache
                     && registry.entryOf(cache)
-                            .filter(entry -> entry.isActive() && !entry.isTemporary())
+                            .filter(entry -> entry.isActive() && !entry.isInternal())
                             .isPresent();
         }
     }

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Maps numbers, times and strings to longs, whose order decides that of two values of one class unless they are equal. Stateless. */
 public final class ObjectPrefix {
@@ -23,6 +25,21 @@ public final class ObjectPrefix {
     public static boolean exists(Object value) {
         return !(value instanceof BigDecimal decimal)
                 || (decimal.scale() >= 0 && decimal.scale() <= DOUBLE_DIGITS && decimal.precision() <= DOUBLE_DIGITS);
+    }
+
+    /** Returns the class of the values that are not null, if they have one class and all have a prefix; otherwise null. */
+    public static @Nullable Class<?> commonClass(int count, IntFunction<@Nullable Object> values) {
+        Class<?> type = null;
+        for (int i = 0; i < count; i++) {
+            Object value = values.apply(i);
+            if (value != null) {
+                if ((type != null && type != value.getClass()) || !exists(value)) {
+                    return null;
+                }
+                type = value.getClass();
+            }
+        }
+        return type;
     }
 
     /** Returns a signed number that does not decrease as values of one class ascend. */

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,17 +47,15 @@ public final class ObjectSort {
         KeyOrder.Direction direction = fields.fields().get(0);
         boolean isComposite = fields.fields().size() > 1;
         long flip = direction.isDescending() ? Long.MAX_VALUE : Long.MIN_VALUE;
-        Class<?> type = null;
+        IntFunction<@Nullable Object> first =
+                i -> isComposite ? ((Pair<?, ?>) Objects.requireNonNull(keys[i])).key() : keys[i];
+        if (ObjectPrefix.commonClass(keys.length, first) == null) {
+            return false;
+        }
+        long ofNull = direction.nullsFirst() ? 0 : -1;
         for (int i = 0; i < keys.length; i++) {
-            Object field = isComposite ? ((Pair<?, ?>) Objects.requireNonNull(keys[i])).key() : keys[i];
-            if (field == null) {
-                pairs[2 * i] = direction.nullsFirst() ? 0 : -1;
-            } else if ((type == null || type == field.getClass()) && ObjectPrefix.exists(field)) {
-                type = field.getClass();
-                pairs[2 * i] = ObjectPrefix.of(field) ^ flip;
-            } else {
-                return false;
-            }
+            Object field = first.apply(i);
+            pairs[2 * i] = field == null ? ofNull : ObjectPrefix.of(field) ^ flip;
         }
         return true;
     }

@@ -54,22 +54,10 @@ final class MatchIndex {
         for (int group = 0; indexed > 0 && group < (starts.length == 0 ? size : starts.length - 1); group++) {
             sort(rows, start(group), start(group + 1), isRange);
         }
-        this.prefixedClass = match.kind() == JoinMatch.Kind.AS_OF ? prefixedClass(lows) : null;
+        this.prefixedClass =
+                match.kind() == JoinMatch.Kind.AS_OF ? ObjectPrefix.commonClass(size, index -> lows[index]) : null;
         this.prefixes = new long[prefixedClass == null ? 0 : size];
         Arrays.setAll(prefixes, index -> lows[index] == null ? Long.MIN_VALUE : ObjectPrefix.of(lows[index]));
-    }
-
-    private static @Nullable Class<?> prefixedClass(@Nullable Object[] values) {
-        Class<?> type = null;
-        for (Object value : values) {
-            if (value != null) {
-                if ((type != null && type != value.getClass()) || !ObjectPrefix.exists(value)) {
-                    return null;
-                }
-                type = value.getClass();
-            }
-        }
-        return type;
     }
 
     private record Entry(

@@ -72,19 +72,12 @@ abstract class FileSink<T> implements ColumnSink {
         return rows.size();
     }
 
-    @SuppressWarnings("unchecked") // the rows have the user's declared type
     private void write(ColumnRows rows, int[] positions, int count) throws Exception {
         SelectedRows selected = new SelectedRows(rows, positions, 0, count);
         if (rowColumns == null || rowColumns.accepts(rows.columns(), positions, count)) {
             writeAll(selected);
-            return;
-        }
-        for (int index = 0; index < count; index++) {
-            try {
-                write((T) selected.row(index));
-            } catch (RuntimeException e) {
-                throw selected.failed(index, e);
-            }
+        } else {
+            selected.<T, Exception>writeEach(this::write);
         }
     }
 

@@ -19,15 +19,8 @@ public interface RowWriter<T> extends Closeable {
      *
      * @throws FailedRowException if the format cannot store a row
      */
-    @SuppressWarnings("unchecked") // the rows have the user's declared type
     default void writeAll(SelectedRows rows) throws IOException, FailedRowException {
-        for (int i = 0; i < rows.size(); i++) {
-            try {
-                write((T) rows.row(i));
-            } catch (RuntimeException e) {
-                throw rows.failed(i, e);
-            }
-        }
+        rows.<T, IOException>writeEach(this::write);
     }
 
     /** Writes the buffered data and the file's footer; called once, after the last row. */

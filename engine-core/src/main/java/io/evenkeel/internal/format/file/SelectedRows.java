@@ -59,6 +59,24 @@ public final class SelectedRows {
         return create(rows.records(), index);
     }
 
+    /** Writes one row at a time. */
+    @FunctionalInterface
+    interface RowOutput<T, X extends Exception> {
+        void write(T row) throws X;
+    }
+
+    /** Creates each row and writes it. */
+    @SuppressWarnings("unchecked") // the rows have the user's declared type
+    <T, X extends Exception> void writeEach(RowOutput<T, X> output) throws X, FailedRowException {
+        for (int index = 0; index < size(); index++) {
+            try {
+                output.write((T) row(index));
+            } catch (RuntimeException e) {
+                throw failed(index, e);
+            }
+        }
+    }
+
     /** Returns an upper bound of the length of the variable-width values in a row. */
     public long maxRowBytes() {
         return rows.records().form().columns().stream()

@@ -27,7 +27,6 @@ import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
 import io.evenkeel.stats.Accumulator;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -274,12 +273,7 @@ final class DecisionExecutor {
     private void drop(MapStatus output) {
         ExecutorHandle executor = executors.get(output.executor());
         if (executor != null) {
-            try {
-                executor.drop(output);
-            } catch (IOException e) {
-                LoggerFactory.getLogger(DecisionExecutor.class)
-                        .warn("{} stays until its executor's directories are removed", output.indexFile(), e);
-            }
+            executor.drop(output);
         }
     }
 

@@ -8,7 +8,6 @@ import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.stats.TaskMetrics;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +47,8 @@ public interface ExecutorHandle extends AutoCloseable {
     /** Returns the threads of its JVM. Not for the driver's loop: it may wait some seconds. */
     ThreadDump threadDump();
 
-    /** Deletes a map output that is no longer read. */
-    void drop(MapStatus output) throws IOException;
+    /** Deletes a map output that is no longer read. A file that can't be deleted stays until the executor ends. */
+    void drop(MapStatus output);
 
     /** Drops its copy of a broadcast value. */
     void drop(BroadcastId broadcast);

@@ -106,9 +106,14 @@ public final class InProcessExecutor implements ExecutorHandle {
     }
 
     @Override
-    public void drop(MapStatus output) throws IOException {
+    public void drop(MapStatus output) {
         services.raw().deleted(output.indexFile());
-        ShuffleFiles.delete(output, services.files(), services.groups());
+        try {
+            ShuffleFiles.delete(output, services.files(), services.groups());
+        } catch (IOException e) {
+            LoggerFactory.getLogger(InProcessExecutor.class)
+                    .warn("{} stays until the executor ends", output.indexFile(), e);
+        }
     }
 
     @Override

@@ -20,7 +20,6 @@ import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
 import io.evenkeel.stats.TaskMetrics;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +98,7 @@ final class TaskEndpoint implements Endpoint {
         } else if (message instanceof ToExecutor.CancelTask cancel) {
             executor.cancel(cancel.attempt(), cancel.reason());
         } else if (message instanceof ToExecutor.DropOutput drop) {
-            drop(drop.output());
+            executor.drop(drop.output());
         } else if (message instanceof ToExecutor.DropBroadcast drop) {
             executor.drop(drop.broadcast());
         } else if (message instanceof ToExecutor.PublishBlock publish) {
@@ -121,14 +120,6 @@ final class TaskEndpoint implements Endpoint {
     public void onError(Throwable problem) {
         Endpoint.super.onError(problem);
         driver.send(new ToDriver.Broken(Thrown.textOf(problem)));
-    }
-
-    private void drop(MapStatus output) {
-        try {
-            executor.drop(output);
-        } catch (IOException e) {
-            LoggerFactory.getLogger(TaskEndpoint.class).warn("{} stays until the executor ends", output.indexFile(), e);
-        }
     }
 
     /** Stops on a separate thread: it waits for tasks, which may still send messages. */
