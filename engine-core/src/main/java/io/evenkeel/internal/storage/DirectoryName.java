@@ -1,5 +1,9 @@
 package io.evenkeel.internal.storage;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -46,12 +50,23 @@ public record DirectoryName(String text, long pid, long startMillis) {
      */
     public boolean ownerIsSeen() {
         return ProcessHandle.of(pid)
-                .filter(ProcessHandle::isAlive)
+                .filter(process -> process.isAlive() && !isZombie(process))
                 .map(process -> {
                     long start = startMillis(process);
                     return start == 0 || startMillis == 0 || Math.abs(start - startMillis) <= START_TOLERANCE_MILLIS;
                 })
                 .orElse(false);
+    }
+
+    /** The JDK counts a process as alive until its parent has waited for it, which some containers never do. */
+    private static boolean isZombie(ProcessHandle process) {
+        try {
+            String status = Files.readString(
+                    Path.of("/proc", Long.toString(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
+            return status.startsWith(") Z", status.lastIndexOf(')'));
+        } catch (IOException e) {
+            return false; // not on Linux
+        }
     }
 
     private static long startMillis(ProcessHandle process) {

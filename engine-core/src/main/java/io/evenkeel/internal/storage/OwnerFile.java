@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class OwnerFile implements Closeable {
 
     /**
      * Takes over a directory whose process is gone: it is not visibly running, and the lock, which also covers
-     * processes in other containers, is free. Returns empty otherwise, or if that can't be determined.
+     * processes in other containers, is free, or a user has removed its file. Returns empty otherwise, or if that can't be determined.
      */
     public static Optional<OwnerFile> takeOver(Path directory) {
         Optional<DirectoryName> name = DirectoryName.parse(String.valueOf(directory.getFileName()));
@@ -71,7 +72,7 @@ public final class OwnerFile implements Closeable {
             }
             channel.close();
         } catch (NoSuchFileException e) {
-            removeEmpty(directory);
+            return adopt(directory);
         } catch (IOException | OverlappingFileLockException e) {
             log().debug("Cannot determine whether {} is owned", directory, e);
             close(channel);
@@ -80,12 +81,17 @@ public final class OwnerFile implements Closeable {
     }
 
     /** The file is created first and deleted last, so a process that died without it left an empty directory. */
-    private static void removeEmpty(Path directory) {
+    private static Optional<OwnerFile> adopt(Path directory) {
         try {
-            Files.deleteIfExists(directory);
+            try {
+                Files.deleteIfExists(directory);
+            } catch (DirectoryNotEmptyException e) {
+                return Optional.of(create(directory));
+            }
         } catch (IOException e) {
-            log().debug("Cannot remove {}", directory, e);
+            log().debug("Cannot take over {}", directory, e);
         }
+        return Optional.empty();
     }
 
     private static void close(@Nullable FileChannel channel) {

@@ -110,7 +110,13 @@ final class OutputStaging {
     private static EngineException inUse(Path output, String advice, Path place) {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "another job is writing to " + output + "; " + advice + ". If there is no such job, remove " + place);
+                "another job is writing to " + output + "; " + advice + recoveryAdvice(place));
+    }
+
+    /** The staging area itself must stay, because it may hold the only copy of old and new files. */
+    private static String recoveryAdvice(Path place) {
+        return ". If there is no such job, remove only the file " + place.resolve(OwnerFile.NAME)
+                + "; the next job then completes or removes its output";
     }
 
     /** Rejects a directory that a live job is writing to. */
@@ -304,10 +310,11 @@ final class OutputStaging {
             }
             discardAttempts();
             for (Path entry : entries(place)) {
-                if (!nameOf(entry).equals(OwnerFile.NAME)) {
+                if (!nameOf(entry).equals(OwnerFile.NAME) && !nameOf(entry).equals(MADE)) {
                     FileTree.delete(entry);
                 }
             }
+            Files.deleteIfExists(place.resolve(MADE)); // after the large trees, during which the process may end
             FileTree.delete(place);
         }
         removeEmpty(output.resolve(OutputDirectory.ATTEMPTS));
@@ -373,7 +380,7 @@ final class OutputStaging {
                         ErrorCode.INPUT_UNREADABLE,
                         "the files in " + input + " are being replaced by another job"
                                 + (failure == null
-                                        ? "; read them when it has ended"
+                                        ? "; read them when it has ended" + recoveryAdvice(place)
                                         : " that has died, and can't be completed: " + FileFailures.reason(failure)),
                         failure);
             }

@@ -56,11 +56,12 @@ final class UnfinishedCommits {
                 "other jobs kept changing " + input + " while it was listed; read it again");
     }
 
-    /** Completes the commits of the tables that a path is a partition of. The path need not exist. */
+    /** Completes the commits of the tables that a path is a partition or a part file of. The path need not exist. */
     void completeAbove(FilePath path) throws IOException {
         for (FilePath absolute : PathAliases.of(path)) {
             Optional<FilePath> parent = absolute.parent();
-            if (parent.isPresent() && PathColumn.of(absolute.name()).isPresent()) {
+            if (parent.isPresent()
+                    && (PathColumn.of(absolute.name()).isPresent() || PartNames.isOwn(absolute.name()))) {
                 completeAt(parent.get());
             }
         }

@@ -11,15 +11,19 @@ import io.evenkeel.internal.storage.FileTree;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -121,6 +125,53 @@ class OutputDirectoryTest {
         }
         assertThat(deaths).as("renames that could be the last").isGreaterThan(8);
         assertThat(files()).isEqualTo(NEW);
+    }
+
+    @Test
+    void readingPartFilesByNameCompletesTheCommit() throws Exception {
+        for (String input : List.of("/out/part-00002", "/out/{part-00000,part-00002}", "/*/part-00002")) {
+            FileTree.delete(output());
+            writeOld();
+            assertThat(dies(6)).isTrue();
+            assertThat(InputListing.list(parent + input)).hasSize(input.contains("{") ? 2 : 1);
+            assertThat(files()).as(input).isEqualTo(NEW);
+        }
+    }
+
+    @Test
+    void removingTheOwnerFileAsAdvisedLosesNothing() throws Exception {
+        writeOld();
+        assertThat(dies(6)).isTrue();
+        Path owner;
+        try (Stream<Path> places = Files.list(output().resolve("_temporary"))) {
+            owner = places.findAny().orElseThrow().resolve("owner");
+        }
+        try (FileChannel channel = FileChannel.open(owner, StandardOpenOption.WRITE)) {
+            channel.lock();
+            assertThatThrownBy(() -> OutputDirectory.prepare(output().toString(), true, List.of()))
+                    .hasMessageContaining("remove only the file " + owner);
+        }
+        Files.delete(owner);
+        InputListing.list(output().toString());
+        assertThat(files()).isEqualTo(NEW);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProcessThatNobodyHasWaitedForIsGone() throws Exception {
+        Process neverWaits = new ProcessBuilder("sh", "-c", "sleep 0.2 & echo $!; exec sleep 120").start();
+        try {
+            String pid = neverWaits.inputReader().readLine();
+            DirectoryName name = DirectoryName.parse("evenkeel-output-" + pid + "-0-0123abcd")
+                    .orElseThrow();
+            while (name.ownerIsSeen() && neverWaits.isAlive()) {
+                Thread.sleep(10);
+            }
+            assertThat(ProcessHandle.of(name.pid()).filter(ProcessHandle::isAlive))
+                    .isPresent();
+        } finally {
+            neverWaits.destroy();
+        }
     }
 
     @Test
