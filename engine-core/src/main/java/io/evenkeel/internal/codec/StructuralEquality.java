@@ -73,12 +73,23 @@ public final class StructuralEquality {
         boolean hasOtherHash = StructuralHash.hash(copy) != StructuralHash.hash(key);
         KeyShape shape = KeyShape.of(key.getClass());
         if (hasOtherHash || (shape.equal(key, key) && !shape.equal(key, copy))) {
-            throw new EngineException(
-                    ErrorCode.KEY_WITHOUT_EQUALITY,
-                    key.getClass().getName() + " can't be a key: a copy of " + key
-                            + (hasOtherHash ? " has another hashCode" : " is not equal to it")
-                            + ", so equal keys would not match; equals and hashCode must depend only"
-                            + " on the key's contents, and not on transient fields");
+            throw changedByCopy(key, hasOtherHash);
         }
+    }
+
+    /** Rejects a copy with transient fields whose {@link StructuralHash}, as an int, is not that of its original. */
+    public static void checkHashOfCopy(@Nullable Object copy, int original) {
+        if (copy != null && TransientFields.mayBeIn(copy) && Long.hashCode(StructuralHash.hash(copy)) != original) {
+            throw changedByCopy(copy, true);
+        }
+    }
+
+    private static EngineException changedByCopy(Object key, boolean hasOtherHash) {
+        return new EngineException(
+                ErrorCode.KEY_WITHOUT_EQUALITY,
+                key.getClass().getName() + " can't be a key: a copy of " + key
+                        + (hasOtherHash ? " has another hashCode" : " is not equal to it")
+                        + ", so equal keys would not match; equals and hashCode must depend only"
+                        + " on the key's contents, and not on transient fields");
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -482,6 +483,9 @@ class HostileKeysTest {
                     .map(n -> Pair.<Object, Long>of(new Forgetful(n < 3_000 ? 0 : 1), n))
                     .cache();
             cached.count();
+            assertThatThrownBy(
+                            () -> numbers.map(n -> new Forgetful(n.intValue())).summarize(Aggregators.countDistinct()))
+                    .hasMessageContaining("transient");
             for (var rows : List.of(
                     cached.mapToPair(pair -> pair),
                     numbers.<Object>keyBy(n -> new Forgetful(n.intValue())),
