@@ -42,7 +42,7 @@ final class UnionSchemas {
         if (Number.class.isAssignableFrom(own.javaClass())) {
             ColumnType wide = own;
             for (ColumnType other : all) {
-                wide = commonNumber(wide, other).orElse(wide);
+                wide = common(wide, other).orElse(wide);
             }
             return wide;
         }
@@ -64,7 +64,8 @@ final class UnionSchemas {
                 alike.stream().map(type -> type.arguments().get(index)).toList());
     }
 
-    private static Optional<ColumnType> commonNumber(ColumnType one, ColumnType other) {
+    /** Returns the type that two columns are widened to; empty if there is none. */
+    static Optional<ColumnType> common(ColumnType one, ColumnType other) {
         return becomesDouble(one, other) || becomesDouble(other, one)
                 ? Optional.of(ColumnType.DOUBLE)
                 : ColumnTypes.common(one, other);

@@ -4,7 +4,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.plan.CallSite;
-import io.evenkeel.internal.record.ColumnTypes;
 import io.evenkeel.internal.record.RowProducer;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
@@ -30,7 +29,7 @@ record Unpivot(Schema schema, List<String> columns) implements SerializableFunct
         ColumnType type = schema.typeOf(columns.get(0));
         for (String column : columns) {
             ColumnType known = type;
-            type = ColumnTypes.common(known, schema.typeOf(column))
+            type = UnionSchemas.common(known, schema.typeOf(column))
                     .orElseThrow(() -> new EngineException(
                             ErrorCode.INVALID_ARGUMENT,
                             site + ": column '" + column + "' has the type " + schema.typeOf(column)
