@@ -29,6 +29,7 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     private final List<FieldValues> values;
     private final CsvQuoting quoting;
 
+    private final boolean isSimple;
     private final boolean[] specialBytes;
     private final ByteWriter line = new ByteWriter(0);
     private long rows;
@@ -43,7 +44,8 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         this.lines = lines;
         this.columns = reader.columns();
         this.fields = reader.open();
-        this.properties = quoting.isSimple() ? reader.properties() : List.of();
+        this.isSimple = quoting.isSimple();
+        this.properties = isSimple ? reader.properties() : List.of();
         this.values = properties.stream().map(FieldValues::new).toList();
         this.quoting = quoting;
 
@@ -133,6 +135,11 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     private void append(@Nullable Object given, int column) {
         Object value = given instanceof String || given instanceof Number ? given : TypeMapping.storedForm(given);
         if (value == null) {
+            return;
+        }
+        boolean mayBePlain = isSimple && !(value instanceof String) && (!isFirstValue || value instanceof Number);
+        if (mayBePlain && WordText.append(value, line)) {
+            isFirstValue = false;
             return;
         }
         String text = text(value, column);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.vector.Dictionary;
 import java.time.LocalDate;
@@ -12,6 +13,7 @@ import java.util.stream.LongStream;
  */
 public final class WordText {
     private static final long SECONDS_PER_DAY = 86_400;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long FIRST_DAY = LocalDate.of(0, 1, 1).toEpochDay();
     private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
     private static final long[] POWERS =
@@ -36,9 +38,23 @@ public final class WordText {
             case BYTE, SHORT, INT, LONG -> appendDecimal(first, 0, out);
             case BIG_DECIMAL -> appendDecimal(first, second, out);
             case LOCAL_DATE -> appendDate(first, out);
+            case LOCAL_DATE_TIME -> appendDateTime(first, second, out);
             case INSTANT -> appendInstant(first, second, out);
             default -> false;
         };
+    }
+
+    /** Does the same for an object, which is faster than creating its string. */
+    public static boolean append(Object value, ByteWriter out) {
+        if (value instanceof Long || value instanceof Integer) {
+            return appendDecimal(((Number) value).longValue(), 0, out);
+        }
+        LogicalType words = LogicalType.of(value.getClass()).orElse(null);
+        ScalarType type = words == null ? null : ScalarType.of(words.type()).orElse(null);
+        return words != null
+                && type != null
+                && words.fits(value)
+                && append(type, words.first(value), words.second(value), out);
     }
 
     private static boolean appendDecimal(long unscaled, long scale, ByteWriter out) {
@@ -73,18 +89,27 @@ public final class WordText {
     }
 
     private static boolean appendInstant(long seconds, long nanos, ByteWriter out) {
-        if (!appendDate(Math.floorDiv(seconds, SECONDS_PER_DAY), out)) {
+        long nanoOfDay = Math.floorMod(seconds, SECONDS_PER_DAY) * NANOS_PER_SECOND + nanos;
+        boolean isDone = appendDateTime(Math.floorDiv(seconds, SECONDS_PER_DAY), nanoOfDay, out);
+        if (isDone) {
+            out.writeByte('Z');
+        }
+        return isDone;
+    }
+
+    private static boolean appendDateTime(long epochDay, long nanoOfDay, ByteWriter out) {
+        if (!appendDate(epochDay, out)) {
             return false;
         }
-        long ofDay = Math.floorMod(seconds, SECONDS_PER_DAY);
-        appendPart('T', ofDay / 3_600, 2, out);
-        appendPart(':', ofDay / 60 % 60, 2, out);
-        appendPart(':', ofDay % 60, 2, out);
+        long seconds = nanoOfDay / NANOS_PER_SECOND;
+        long nanos = nanoOfDay % NANOS_PER_SECOND;
+        appendPart('T', seconds / 3_600, 2, out);
+        appendPart(':', seconds / 60 % 60, 2, out);
+        appendPart(':', seconds % 60, 2, out);
         if (nanos != 0) {
             int digits = nanos % 1_000 != 0 ? 9 : nanos % 1_000_000 != 0 ? 6 : 3;
             appendPart('.', nanos / POWERS[9 - digits], digits, out);
         }
-        out.writeByte('Z');
         return true;
     }
 
