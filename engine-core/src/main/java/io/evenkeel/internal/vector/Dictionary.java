@@ -267,6 +267,14 @@ public final class Dictionary {
         return new Dictionary(codec, bytes, offsets, objectLimit);
     }
 
+    /** Returns a flat dictionary for reading the present entries, which must be encoded. It shares their memory. */
+    Dictionary flatView() {
+        Dictionary view = new Dictionary(codec, bytes, offsets, 0);
+        view.size = size;
+        view.longest = longest;
+        return view;
+    }
+
     /** Removes the encoded entry that was added last. Its id must not have been handed out. */
     void removeLast() {
         size--;

@@ -238,6 +238,17 @@ public final class Vector {
         own(separate);
     }
 
+    /** Returns a vector of the first rows whose dictionary is flat, and so returns a new object for each read. */
+    public Vector unshared(int rows) {
+        if (dictionary().isFlat() || dictionary.size() == 1) {
+            return this;
+        }
+        Vector copy = new Vector();
+        System.arraycopy(words(rows), 0, copy.open(rows), 0, rows);
+        copy.use(dictionary.flatView());
+        return copy;
+    }
+
     /** Copies the words at some positions into an array. */
     public void gather(int[] positions, int from, int to, long[] into) {
         preload();

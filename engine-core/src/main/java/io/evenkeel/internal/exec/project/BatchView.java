@@ -55,11 +55,25 @@ public final class BatchView {
         return rows(batch, true);
     }
 
-    private ColumnRows rows(Batch batch, boolean isSingleUse) {
-        int size = batch.size();
+    /** Works like {@link #of}, but decodes a mutable value anew whenever its row is created. */
+    ColumnRows unshared(Batch batch) {
+        Vector[] columns = columns(batch);
+        for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
+            columns[column] = columns[column].unshared(batch.size());
+        }
+        return new ColumnRows(loops, columns, batch.size(), null);
+    }
+
+    private Vector[] columns(Batch batch) {
         Vector[] columns = new Vector[batch.columns()];
         Arrays.setAll(columns, batch::column);
         adapt(batch);
+        return columns;
+    }
+
+    private ColumnRows rows(Batch batch, boolean isSingleUse) {
+        int size = batch.size();
+        Vector[] columns = columns(batch);
         for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
             Vector ids = columns[column];
             if (!isSingleUse || !ids.dictionary().isFlat()) { // a flat dictionary returns a new object each time
@@ -77,9 +91,7 @@ public final class BatchView {
     /** Returns the vectors of a {@linkplain Batch#freeze frozen} batch. All readers share the objects of mutable columns. */
     public static Shared share(Batch frozen) {
         BatchView view = new BatchView(frozen.rowType());
-        view.adapt(frozen);
-        Vector[] columns = new Vector[frozen.columns()];
-        Arrays.setAll(columns, frozen::column);
+        Vector[] columns = view.columns(frozen);
         return new Shared(view.loops.form(), columns);
     }
 

@@ -31,11 +31,11 @@ public final class RowDecoder {
         this.isImmutable = isImmutable(rowType);
     }
 
-    /** Returns whether the values in the columns can be shared by the rows that are created from them. */
     private static boolean isImmutable(RowType part) {
-        return part.kind() == RowType.Kind.ENCODED
-                ? part.isImmutable()
-                : part.parts().stream().allMatch(RowDecoder::isImmutable);
+        if (part.kind() == RowType.Kind.ENCODED) {
+            return part.isImmutable();
+        }
+        return !part.isBean() && !part.isTuple() && part.parts().stream().allMatch(RowDecoder::isImmutable);
     }
 
     /** Returns whether the rows are immutable, so that functions may share them. */
@@ -50,23 +50,23 @@ public final class RowDecoder {
     /** Returns a function from positions to rows, which stays valid when the batch is reused. */
     public IntFunction<@Nullable Object> of(Batch batch) {
         rows += batch.size();
-        if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
+        if (rows < ColumnRows.FEWEST_ROWS) {
             return byCodec(batch);
         }
-        view = view == null ? new BatchView(rowType) : view;
         Batch copy = new Batch(rowType);
         copy.append(batch);
-        return view.of(copy).byPosition();
+        return generated(copy);
     }
 
     /** Works like {@link #of} for a batch that does not change while the function is used, and avoids the copy. */
     public IntFunction<@Nullable Object> ofUnchanging(Batch batch) {
         rows += batch.size();
-        if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
-            return batch::value;
-        }
+        return rows < ColumnRows.FEWEST_ROWS ? batch::value : generated(batch);
+    }
+
+    private IntFunction<@Nullable Object> generated(Batch batch) {
         view = view == null ? new BatchView(rowType) : view;
-        return view.of(batch).byPosition();
+        return view.unshared(batch).byPosition();
     }
 
     /** Returns an iterator over a source that has {@code count} rows. It throws read errors as {@link UncheckedIOException}. */

@@ -183,6 +183,28 @@ final class WindowsTest {
                 .containsExactly("null[1]", "[1][1, 2]", "[2][1, 2, 3]");
     }
 
+    static final class Counter {
+        long number;
+    }
+
+    @Test
+    void theResultFunctionMayModifyABean() {
+        Dataset<Counter> rows = session.range(1, 3_000).map(number -> {
+            Counter counter = new Counter();
+            counter.number = number;
+            return counter;
+        });
+        assertThat(rows.window(row -> row.number % 10, ascending((Counter row) -> row.number))
+                        .select(lag((Counter row) -> row.number), (row, previous) -> {
+                            long distance = previous == null ? 10 : row.number - previous;
+                            row.number = -1;
+                            return distance;
+                        })
+                        .collect())
+                .hasSize(2_999)
+                .containsOnly(10L);
+    }
+
     @Test
     void peersWithoutAnInputOrderAreNumberedAlikeForAnyPartitioning() {
         List<List<String>> results = new ArrayList<>();
