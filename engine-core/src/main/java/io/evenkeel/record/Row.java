@@ -3,6 +3,8 @@ package io.evenkeel.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.ColumnIndex;
+import io.evenkeel.record.DerivedSchemas.Change;
+import io.evenkeel.record.DerivedSchemas.Derived;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -56,11 +58,14 @@ public final class Row implements Serializable {
         }
         @Nullable Object[] checked = new Object[values.length];
         for (int i = 0; i < checked.length; i++) {
-            if (values[i] != null) {
-                checked[i] = ColumnValues.convert(schema.column(i), values[i]);
-            }
+            checked[i] = converted(schema.column(i), values[i]);
         }
         return new Row(schema, checked);
+    }
+
+    /** Generated code calls this too. */
+    private static @Nullable Object converted(Schema.Column column, @Nullable Object value) {
+        return value == null ? null : ColumnValues.convert(column, value);
     }
 
     /** Converts an instance of a record or another row class to a row with the {@linkplain Schema#of(Class) schema of its class}. */
@@ -166,8 +171,8 @@ public final class Row implements Serializable {
 
     /** Returns this row with another type and value for a column, or with a new last column. */
     public Row with(String column, ColumnType type, @Nullable Object value) {
-        Schema changed = schema.derived(Arrays.asList("with", column, type), () -> schema.with(column, type));
-        return with(changed, changed.indexOf(column), value);
+        Derived changed = schema.derived(Change.WITH, type, column);
+        return with(changed.schema(), changed.columns()[0], value);
     }
 
     private Row with(Schema changed, int index, @Nullable Object value) {
@@ -178,25 +183,26 @@ public final class Row implements Serializable {
 
     /** Returns a row of some columns, in the given order. */
     public Row select(String... columns) {
-        return projected(
-                schema.derived(List.of("select", Arrays.asList(columns.clone())), () -> schema.select(columns)));
+        return projected(schema.derived(Change.SELECT, null, columns));
     }
 
     /** Returns this row without some of its columns. */
     public Row drop(String... columns) {
-        return projected(schema.derived(List.of("drop", Arrays.asList(columns.clone())), () -> schema.drop(columns)));
+        return projected(schema.derived(Change.DROP, null, columns));
     }
 
     /** Returns this row with another name for a column. */
     public Row rename(String column, String newName) {
-        return new Row(
-                schema.derived(Arrays.asList("rename", column, newName), () -> schema.rename(column, newName)), values);
+        return new Row(schema.derived(Change.RENAME, null, column, newName).schema(), values);
     }
 
-    private Row projected(Schema part) {
-        @Nullable Object[] selected = new Object[part.size()];
-        Arrays.setAll(selected, i -> get(part.column(i).name()));
-        return new Row(part, selected);
+    private Row projected(Derived part) {
+        int[] columns = part.columns();
+        @Nullable Object[] selected = new Object[columns.length];
+        for (int i = 0; i < selected.length; i++) {
+            selected[i] = values[columns[i]];
+        }
+        return new Row(part.schema(), selected);
     }
 
     @Override

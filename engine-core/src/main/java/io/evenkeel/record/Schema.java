@@ -3,14 +3,12 @@ package io.evenkeel.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.io.Serializable;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +30,7 @@ public final class Schema implements Serializable {
     /** Built on demand. */
     private transient volatile @Nullable Map<String, Integer> indexes;
 
-    /** The last result of {@link #derived}. */
-    private transient volatile @Nullable Derived derived;
-
-    /** The result is referenced weakly, so that a schema does not keep a long chain of others alive. */
-    private record Derived(List<?> change, WeakReference<Schema> result) {}
+    private transient volatile @Nullable DerivedSchemas derived;
 
     /** A name and a type. Immutable. */
     public record Column(String name, ColumnType type) implements Serializable {
@@ -164,16 +158,15 @@ public final class Schema implements Serializable {
         return new Schema(selected);
     }
 
-    /** Returns the result of a change that rows ask for one after the other. Equal lists must describe the same change. */
-    Schema derived(List<?> change, Supplier<Schema> result) {
-        Derived last = derived;
-        Schema known =
-                last != null && last.change().equals(change) ? last.result().get() : null;
-        if (known == null) {
-            known = result.get();
-            derived = new Derived(change, new WeakReference<>(known));
+    /** Returns the result of a change that rows ask for one after the other. */
+    DerivedSchemas.Derived derived(DerivedSchemas.Change change, @Nullable ColumnType type, String... names) {
+        DerivedSchemas known = Objects.requireNonNullElse(derived, DerivedSchemas.NONE);
+        DerivedSchemas.Derived result = known.find(change, type, names);
+        if (result == null) {
+            result = DerivedSchemas.Derived.of(this, change, type, names);
+            derived = known.and(change, type, names, result);
         }
-        return known;
+        return result;
     }
 
     /** Returns this schema without some of its columns. */

@@ -26,13 +26,14 @@ final class SchemaRowCode {
     /** A longer chain of comparisons is slower than the schema's hash table for a name that is not a constant. */
     private static final int MAX_INDEXED_COLUMNS = 16;
 
-    private static final MethodType CHECKED = MethodType.methodType(Row.class, Schema.class, Object[].class);
-    private static final MethodType UNCHECKED = CHECKED.appendParameterTypes(ColumnIndex.class);
+    private static final MethodHandle CONSTRUCTOR =
+            member(null, void.class, Schema.class, Object[].class, ColumnIndex.class);
+    private static final MethodHandle CONVERT = member("converted", Object.class, Schema.Column.class, Object.class);
 
     private SchemaRowCode() {}
 
     /**
-     * Pushes a row. Its values are converted to the types of their columns, unless all that are read have these types.
+     * Pushes a row. Values that may not have the types of their columns are converted.
      *
      * @param wanted the columns that are read; null for all
      * @param loader pushes the value of a form
@@ -44,36 +45,48 @@ final class SchemaRowCode {
             List<RowForm> parts,
             @Nullable BitSet wanted,
             BiConsumer<RowForm, Class<?>> loader) {
-        List<RowForm> values = new ArrayList<>(parts);
         List<Integer> read = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             BitSet columns = parts.get(i).columns();
             if (wanted == null || columns.isEmpty() || columns.intersects(wanted)) {
                 read.add(i);
-            } else {
-                values.set(i, new RowForm.Unread());
             }
         }
-        boolean areTyped = read.stream()
-                .allMatch(i -> hasType(parts.get(i), schema.column(i).type()));
-        generated.load(code, creator(areTyped), MethodHandle.class);
+        generated.load(code, CONSTRUCTOR, MethodHandle.class);
         generated.load(code, schema, Schema.class);
-        loader.accept(new RowForm.Elements(Object[].class, values), Object.class);
-        if (areTyped) {
-            generated.load(
-                    code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
+        code.visitIntInsn(Opcodes.SIPUSH, parts.size());
+        code.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(Object.class));
+        for (int i : read) {
+            code.visitInsn(Opcodes.DUP);
+            code.visitIntInsn(Opcodes.SIPUSH, i);
+            if (hasType(parts.get(i), schema.column(i).type())) {
+                loader.accept(parts.get(i), Object.class);
+            } else {
+                generated.load(code, CONVERT.bindTo(schema.column(i)), MethodHandle.class);
+                loader.accept(parts.get(i), Object.class);
+                invoke(code, CONVERT.type().dropParameterTypes(0, 1));
+            }
+            code.visitInsn(Opcodes.AASTORE);
         }
-        String type = (areTyped ? UNCHECKED : CHECKED).toMethodDescriptorString();
-        code.visitMethodInsn(
-                Opcodes.INVOKEVIRTUAL, Type.getInternalName(MethodHandle.class), "invokeExact", type, false);
+        generated.load(code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
+        invoke(code, CONSTRUCTOR.type());
     }
 
-    private static MethodHandle creator(boolean areTyped) {
+    private static void invoke(MethodVisitor code, MethodType type) {
+        code.visitMethodInsn(
+                Opcodes.INVOKEVIRTUAL,
+                Type.getInternalName(MethodHandle.class),
+                "invokeExact",
+                type.toMethodDescriptorString(),
+                false);
+    }
+
+    /** Returns a private constructor or static method of {@link Row}. */
+    private static MethodHandle member(@Nullable String name, Class<?> result, Class<?>... parameters) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(Row.class, MethodHandles.lookup());
-            return areTyped
-                    ? lookup.findConstructor(Row.class, UNCHECKED.changeReturnType(void.class))
-                    : lookup.findStatic(Row.class, "of", CHECKED).asFixedArity();
+            MethodType type = MethodType.methodType(result, parameters);
+            return name == null ? lookup.findConstructor(Row.class, type) : lookup.findStatic(Row.class, name, type);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("cannot generate code to create rows", e);
         }
