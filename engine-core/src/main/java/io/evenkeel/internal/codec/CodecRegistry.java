@@ -8,7 +8,6 @@ import io.evenkeel.record.Row;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +156,14 @@ public final class CodecRegistry {
             Codec<Object> ofBean = beans.computeIfAbsent(value.getClass(), this::forBean);
             return ofBean.accepts(value) ? ofBean : fallback;
         }
-        return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth, isForBatches) : codec;
+        return codec instanceof RecordCodec ofRecord
+                ? narrowed(
+                        ofRecord,
+                        value,
+                        depth,
+                        isForBatches,
+                        isForBatches && undecidedParts(ofRecord, value) <= MAX_UNDECIDED_PARTS)
+                : codec;
     }
 
     /** Returns the codec that writes the fields of a bean, or the fallback for another class. */
@@ -168,8 +174,29 @@ public final class CodecRegistry {
         return isSplit ? BeanCodecs.of(this, type) : fallback;
     }
 
-    /** Chooses codecs for the components that may be of any class, such as key and value of a pair. */
-    private Codec<Object> narrowed(RecordCodec codec, @Nullable Object value, int depth, boolean isForBatches) {
+    /** Returns the number of components, also of declared records within, whose class a value does not reveal. */
+    private static int undecidedParts(RecordCodec codec, @Nullable Object value) {
+        int count = 0;
+        for (int index : codec.inferredParts(true)) {
+            RecordCodec.Part part = codec.parts().get(index);
+            Object component = value == null ? null : part.component().valueOf(value);
+            RecordCodec nested = RecordCodec.declaredRecord(part);
+            if (nested != null) {
+                count += undecidedParts(nested, component);
+            } else if (component == null && part.component().type() != BigDecimal.class) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /**
+     * Chooses codecs for the components that may be of any class, such as key and value of a pair.
+     *
+     * @param defers whether a component that is null gets its codec with its first value
+     */
+    private Codec<Object> narrowed(
+            RecordCodec codec, @Nullable Object value, int depth, boolean isForBatches, boolean defers) {
         List<Codec<Object>> key = new ArrayList<>();
         key.add(codec);
         int below = depth - (isForBatches && value instanceof Pair ? 1 : RECORD_DEPTH);
@@ -178,17 +205,14 @@ public final class CodecRegistry {
             Object component = value == null ? null : part.component().valueOf(value);
             RecordCodec nested = RecordCodec.declaredRecord(part);
             if (nested != null) {
-                key.add(narrowed(nested, component, depth, isForBatches));
+                key.add(narrowed(nested, component, depth, isForBatches, defers));
             } else if (depth <= 0) {
                 key.add(tagged);
             } else if (component == null) {
-                key.add(forNull(part.component().type(), isForBatches));
+                key.add(forNull(part.component().type(), defers));
             } else {
                 key.add(chosenFor(component, below, isForBatches));
             }
-        }
-        if (Collections.frequency(key, none) > MAX_UNDECIDED_PARTS) {
-            Collections.replaceAll(key, none, tagged);
         }
         return key.size() == 1
                 ? codec
@@ -199,11 +223,11 @@ public final class CodecRegistry {
      * Returns the codec of a null component. Decimals are rarely subclassed. A batch widens when the component gets
      * its first value. The tagged codec would make keys be compared as objects, and pruned rows count as mutable.
      */
-    private Codec<Object> forNull(Class<?> declared, boolean isForBatches) {
+    private Codec<Object> forNull(Class<?> declared, boolean defers) {
         if (declared == BigDecimal.class && !isForFiles) {
             return forClass(declared);
         }
-        return isForBatches ? none : tagged;
+        return defers ? none : tagged;
     }
 
     private Codec<Object> narrowed(RecordCodec codec, List<Codec<Object>> ofParts) {

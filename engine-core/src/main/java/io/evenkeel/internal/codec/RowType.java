@@ -158,11 +158,9 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return codec instanceof RowCodec row ? Optional.of(row.schema()) : Optional.empty();
     }
 
-    /**
-     * Returns whether the values are beans or {@link Row}s. They are stored in columns, but define their own equality.
-     */
+    /** Returns whether the values are beans. They are stored in columns, but define their own equality. */
     public boolean isBean() {
-        return kind == Kind.PARTS && !type.isRecord() && !type.isArray();
+        return kind == Kind.PARTS && !type.isRecord() && !type.isArray() && type != Row.class;
     }
 
     /** Returns whether the values may contain objects of the application's classes other than records and enums. */

@@ -188,7 +188,8 @@ public final class StructuralHash {
         return next ^ (next >>> 32);
     }
 
-    static long mix(long word) {
+    /** Returns the hash of one word, or the final hash of a list after all elements were mixed in. */
+    public static long mix(long word) {
         return finish(step(START, word));
     }
 }

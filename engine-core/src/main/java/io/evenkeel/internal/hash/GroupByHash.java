@@ -37,6 +37,11 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
         return type.kind() == RowType.Kind.ENCODED ? new DictionaryKeyTable(type) : new BinaryKeyTable(type, true);
     }
 
+    /** Creates an empty table in which {@link #find(Object)} also finds keys that equal one of this type. */
+    public static GroupByHash forAnyProbe(RowType type) {
+        return KeyKind.forAnyProbe(type) == KeyKind.OBJECT ? new ObjectKeyTable(type) : of(type);
+    }
+
     /** Creates a table in which values of any type are equal if their encodings are. They need no {@code equals}. */
     public static GroupByHash ofEncodings(RowType type) {
         return new BinaryKeyTable(type, false);
@@ -84,7 +89,7 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
     /** Stores the group id of each row in {@code groups}, or {@link #NONE}. */
     public abstract void find(Batch keys, int[] groups);
 
-    /** Returns the group id of one key of any class, or {@link #NONE}. */
+    /** Returns the group id of one key of any class, or {@link #NONE}. See {@link #forAnyProbe}. */
     public abstract int find(@Nullable Object key);
 
     /** Replaces the rows of {@code into} with the keys of the first {@code count} of these groups. */

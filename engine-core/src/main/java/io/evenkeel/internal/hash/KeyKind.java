@@ -8,7 +8,7 @@ import java.util.Locale;
  * general.
  */
 public enum KeyKind {
-    /** Keys are equal exactly if their encodings are: integers, strings, dates, enums and records of these. */
+    /** Keys are equal exactly if their encodings are: integers, strings, dates, enums and records or rows of these. */
     BINARY,
     /** As {@link #BINARY}, after folding {@code -0.0} into {@code 0.0} and all NaNs into one. */
     NORMALISED,
@@ -28,6 +28,15 @@ public enum KeyKind {
             kind = ofPart.compareTo(kind) > 0 ? ofPart : kind;
         }
         return kind;
+    }
+
+    /** Works like {@link #of} for a table that is probed with keys of other types too. Rows of two schemas may be equal. */
+    public static KeyKind forAnyProbe(RowType type) {
+        return hasRows(type) ? OBJECT : of(type);
+    }
+
+    private static boolean hasRows(RowType type) {
+        return type.schema().isPresent() || type.parts().stream().anyMatch(KeyKind::hasRows);
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table for {@link KeyKind#OBJECT} keys. It stores the first key of each group encoded and as a private copy, and has two
- * indexes:
+ * The table for {@link KeyKind#OBJECT} keys. It stores the first key of each group encoded, and decodes it when another
+ * key has the same hash. Most keys of a large table therefore have no object for the garbage collector to copy. There are two indexes:
  *
  * <ul>
  *   <li>By encoding. Most equal keys have equal bytes, so most rows are found without being decoded, however poor their
@@ -40,9 +40,28 @@ final class ObjectKeyTable extends GroupByHash {
 
     private static final int MAX_SEARCHED_BYTES = 1 << 21;
 
+    /** The rows of a batch are looked up in chunks of this size, so that their cache misses overlap. */
+    private static final int CHUNK_ROWS = 64;
+
     private final Codec<Object> codec;
     private final Groups stored;
+
+    /** The encodings of the keys that are being looked up, with their offsets and hashes, and the index of the current one. */
     private final ByteWriter encoded = new ByteWriter(0);
+
+    private final int[] offsets = new int[CHUNK_ROWS + 1];
+    private final int[] encodingHashes = new int[CHUNK_ROWS];
+    private int current;
+
+    /** The keys of a chunk that their encodings did not find: their indexes, objects and hashes. */
+    private final int[] missed = new int[CHUNK_ROWS];
+
+    private final @Nullable Object[] missedKeys = new Object[CHUNK_ROWS];
+    private final int[] missedHashes = new int[CHUNK_ROWS];
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long prefetched;
+
     private final ByteReader reader = new ByteReader();
 
     /** The results of recent searches of long chains, by encoding, so that a missing key that repeats is searched once. */
@@ -57,6 +76,7 @@ final class ObjectKeyTable extends GroupByHash {
         /** The offset of each group's encoding, and the end of the last one. */
         int[] offsets = {0};
 
+        /** The keys that have been decoded. */
         @Nullable
         Object[] objects = {};
 
@@ -70,6 +90,9 @@ final class ObjectKeyTable extends GroupByHash {
         long[] byHash = HashSlots.withRoom(new long[0], 0);
         int size;
         int longest;
+
+        /** The keys of the groups before this one are all decoded. */
+        int decoded;
 
         void grow(int capacity) {
             offsets = Arrays.copyOf(offsets, capacity + 1);
@@ -93,6 +116,11 @@ final class ObjectKeyTable extends GroupByHash {
 
     @Override
     public GroupByHash view() {
+        synchronized (stored) { // views only read the objects
+            for (; stored.decoded < stored.size; stored.decoded++) {
+                storedKey(stored.decoded);
+            }
+        }
         return new ObjectKeyTable(type, stored);
     }
 
@@ -132,28 +160,78 @@ final class ObjectKeyTable extends GroupByHash {
     }
 
     private void lookUp(Batch keys, int[] groups, boolean adds) {
-        for (int row = 0; row < keys.size(); row++) {
-            encoded.reset();
-            keys.write(row, encoded);
-            int group = group(stored.byEncoding[encodingSlot(encodingHash())]);
-            groups[row] = group != NONE && stored.equalsCopy[group] ? group : lookUpDecoded(group, adds);
+        for (int first = 0; first < keys.size(); first += CHUNK_ROWS) {
+            int count = Math.min(CHUNK_ROWS, keys.size() - first);
+            encode(keys, first, count);
+            prefetch(stored.byEncoding, encodingHashes, count);
+            int misses = findEncodings(count, groups, first);
+            for (int i = 0; i < misses; i++) {
+                current = missed[i];
+                missedKeys[i] = decode();
+                missedHashes[i] = hash(missedKeys[i]);
+            }
+            prefetch(stored.byHash, missedHashes, misses);
+            for (int i = 0; i < misses; i++) {
+                current = missed[i];
+                groups[first + current] = lookUpDecoded(missedKeys[i], missedHashes[i], adds);
+                missedKeys[i] = null;
+            }
         }
     }
 
-    /** @param sameBytes the group whose key has the current encoding, or {@code NONE} */
-    private int lookUpDecoded(int sameBytes, boolean adds) {
-        Object key = decode();
+    private void encode(Batch keys, int first, int count) {
+        encoded.reset();
+        for (int i = 0; i < count; i++) {
+            keys.write(first + i, encoded);
+            endEncoding(i);
+        }
+    }
+
+    private void endEncoding(int index) {
+        current = index;
+        offsets[index + 1] = encoded.position();
+        encodingHashes[index] = (int) StructuralHash.hashBytes(encoded.array(), offsets[index], length());
+    }
+
+    /** Returns the length of the current encoding. */
+    private int length() {
+        return offsets[current + 1] - offsets[current];
+    }
+
+    private void prefetch(long[] slots, int[] hashes, int count) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += slots[hashes[i] >>> HashSlots.shift(slots)];
+        }
+        prefetched = sum;
+    }
+
+    /** Stores the groups of the keys whose encodings prove them, and returns the number of the others. */
+    private int findEncodings(int count, int[] groups, int first) {
+        int misses = 0;
+        for (current = 0; current < count; current++) {
+            int group = group(stored.byEncoding[encodingSlot()]);
+            groups[first + current] = group;
+            if (group == NONE || !stored.equalsCopy[group]) {
+                missed[misses++] = current;
+            }
+        }
+        return misses;
+    }
+
+    /** @param key decoded from the current encoding */
+    private int lookUpDecoded(@Nullable Object key, int hash, boolean adds) {
+        int sameBytes = group(stored.byEncoding[encodingSlot()]);
         if (sameBytes != NONE) {
-            if (StructuralEquality.equals(stored.objects[sameBytes], key)) {
+            if (stored.equalsCopy[sameBytes] || StructuralEquality.equals(decode(), key)) {
                 stored.equalsCopy[sameBytes] = true;
                 return sameBytes;
             }
             // A key that differs from its copy equals no key, since equality is symmetric and transitive.
-            return adds ? ~append(key) : NONE;
+            return adds ? ~append() : NONE;
         }
-        int hash = hash(key);
         int group = !adds && isLongChain(hash) ? findRemembering(key, hash) : find(key, hash);
-        return group == NONE && adds ? ~insert(key, hash) : group;
+        return group == NONE && adds ? ~insert(hash) : group;
     }
 
     private boolean isLongChain(int hash) {
@@ -168,10 +246,11 @@ final class ObjectKeyTable extends GroupByHash {
         if (searchedBytes > MAX_SEARCHED_BYTES) {
             forgetSearches();
         }
-        return searched.computeIfAbsent(ByteBuffer.wrap(encoded.toByteArray()), bytes -> {
-            searchedBytes += bytes.capacity() + 2 * GROUP_BYTES;
-            return find(key, hash);
-        });
+        return searched.computeIfAbsent(
+                ByteBuffer.wrap(Arrays.copyOfRange(encoded.array(), offsets[current], offsets[current + 1])), bytes -> {
+                    searchedBytes += bytes.capacity() + 2 * GROUP_BYTES;
+                    return find(key, hash);
+                });
     }
 
     private void forgetSearches() {
@@ -189,18 +268,16 @@ final class ObjectKeyTable extends GroupByHash {
         }
         encoded.reset();
         codec.write(key, encoded);
+        endEncoding(0);
         // The copy may equal a stored key although the original does not, for example if it has lost a transient field.
-        int sameBytes = group(stored.byEncoding[encodingSlot(encodingHash())]);
-        return sameBytes == NONE ? ~insert(decode(), hash) : lookUpDecoded(sameBytes, true);
+        return stored.byEncoding[encodingSlot()] == 0 ? ~insert(hash) : lookUpDecoded(decode(), hash, true);
     }
 
     @Override
     void addDistinct(Batch keys) {
         for (int row = 0; row < keys.size(); row++) {
-            encoded.reset();
-            keys.write(row, encoded);
-            Object key = decode();
-            insert(key, hash(key));
+            encode(keys, row, 1);
+            insert(hash(decode()));
         }
     }
 
@@ -211,34 +288,41 @@ final class ObjectKeyTable extends GroupByHash {
 
     private int find(@Nullable Object key, int hash) {
         int group = group(stored.byHash[hashSlot(hash)]);
-        while (group != NONE && !StructuralEquality.equals(stored.objects[group], key)) {
+        while (group != NONE && !StructuralEquality.equals(storedKey(group), key)) {
             group = stored.next[group];
         }
         return group;
     }
 
+    private @Nullable Object storedKey(int group) {
+        Object key = stored.objects[group];
+        if (key == null) {
+            key = codec.read(open(group));
+            stored.objects[group] = key;
+        }
+        return key;
+    }
+
     /** Stores the current encoding as a new group that lookups can find. */
-    private int insert(@Nullable Object key, int hash) {
+    private int insert(int hash) {
         forgetSearches();
-        int group = append(key);
+        int group = append();
         int slot = hashSlot(hash);
         stored.next[group] = group(stored.byHash[slot]);
         stored.byHash[slot] = HashSlots.slot(hash, group + 1);
-        int encodingHash = encodingHash();
-        stored.byEncoding[encodingSlot(encodingHash)] = HashSlots.slot(encodingHash, group + 1);
+        stored.byEncoding[encodingSlot()] = HashSlots.slot(encodingHashes[current], group + 1);
         return group;
     }
 
     /** Stores the current encoding as a new group. */
-    private int append(@Nullable Object key) {
-        if (stored.size == stored.objects.length) {
+    private int append() {
+        if (stored.size == stored.next.length) {
             stored.grow(capacity(1));
         }
         int group = stored.size++;
-        stored.objects[group] = key;
-        stored.encodings.writeBytes(encoded.array(), 0, encoded.position());
+        stored.encodings.writeBytes(encoded.array(), offsets[current], length());
         stored.offsets[group + 1] = stored.encodings.position();
-        stored.longest = Math.max(stored.longest, encoded.position());
+        stored.longest = Math.max(stored.longest, length());
         return group;
     }
 
@@ -253,7 +337,8 @@ final class ObjectKeyTable extends GroupByHash {
     }
 
     /** Returns the slot that has the current encoding, or the empty one where it belongs. */
-    private int encodingSlot(int hash) {
+    private int encodingSlot() {
+        int hash = encodingHashes[current];
         long[] slots = stored.byEncoding;
         int at = hash >>> HashSlots.shift(slots);
         while (slots[at] != 0 && !(HashSlots.hash(slots[at]) == hash && hasCurrentEncoding(group(slots[at])))) {
@@ -263,9 +348,13 @@ final class ObjectKeyTable extends GroupByHash {
     }
 
     private boolean hasCurrentEncoding(int group) {
-        int[] offsets = stored.offsets;
         return Arrays.equals(
-                stored.encodings.array(), offsets[group], offsets[group + 1], encoded.array(), 0, encoded.position());
+                stored.encodings.array(),
+                stored.offsets[group],
+                stored.offsets[group + 1],
+                encoded.array(),
+                offsets[current],
+                offsets[current + 1]);
     }
 
     private static int group(long slot) {
@@ -276,12 +365,15 @@ final class ObjectKeyTable extends GroupByHash {
         return (int) StructuralHash.hash(key);
     }
 
-    private int encodingHash() {
-        return (int) StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
+    /** Positions the reader at the key of a group. */
+    private ByteReader open(int group) {
+        reader.reset(
+                stored.encodings.array(), stored.offsets[group], stored.offsets[group + 1] - stored.offsets[group]);
+        return reader;
     }
 
     private @Nullable Object decode() {
-        reader.reset(encoded.array(), 0, encoded.position());
+        reader.reset(encoded.array(), offsets[current], length());
         return codec.read(reader);
     }
 
@@ -289,9 +381,7 @@ final class ObjectKeyTable extends GroupByHash {
     public void keys(int[] groups, int count, Batch into) {
         into.size(0);
         for (int row = 0; row < count; row++) {
-            int offset = stored.offsets[groups[row]];
-            reader.reset(stored.encodings.array(), offset, stored.offsets[groups[row] + 1] - offset);
-            into.read(reader);
+            into.read(open(groups[row]));
         }
     }
 }

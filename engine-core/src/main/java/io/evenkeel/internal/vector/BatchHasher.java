@@ -68,12 +68,19 @@ public final class BatchHasher {
     private void ofRecords(Batch rows, long[] into) {
         BatchHasher inner = ofParts == null ? new BatchHasher() : ofParts;
         ofParts = inner;
-        Arrays.fill(into, 0, rows.size(), StructuralHash.ofRecord(rows.rowType().type()));
+        boolean isRow = rows.rowType().schema().isPresent(); // hashed as the list of its values
+        Arrays.fill(
+                into,
+                0,
+                rows.size(),
+                isRow
+                        ? rows.rowType().parts().size()
+                        : StructuralHash.ofRecord(rows.rowType().type()));
         for (int i = 0; i < rows.rowType().parts().size(); i++) {
             Batch part = rows.part(i);
             step(part.rowType().codec() == null ? inner.ofPrimitives(part) : inner.of(part), rows.size(), into);
         }
-        finish(rows.size(), into);
+        finish(rows.size(), isRow, into);
     }
 
     /** Returns words that are equal for equal primitive components. */
@@ -96,9 +103,9 @@ public final class BatchHasher {
         }
     }
 
-    private static void finish(int count, long[] into) {
+    private static void finish(int count, boolean isList, long[] into) {
         for (int row = 0; row < count; row++) {
-            into[row] = StructuralHash.finish(into[row]);
+            into[row] = isList ? StructuralHash.mix(into[row]) : StructuralHash.finish(into[row]);
         }
     }
 }

@@ -10,7 +10,10 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +86,9 @@ final class KeyKindsTest {
         }
     }
 
+    private static final Schema SCHEMA =
+            Schema.of().with("name", ColumnType.STRING).with("size", ColumnType.DOUBLE);
+
     private record Keys(KeyKind kind, Function<Random, Object> next) {}
 
     private static final List<Keys> KEYS = List.of(
@@ -97,6 +104,9 @@ final class KeyKindsTest {
                             "n" + random.nextInt(2))),
             new Keys(KeyKind.BINARY, random -> sparseTuple(random, 2)),
             new Keys(KeyKind.BINARY, random -> sparseTuple(random, 7)),
+            new Keys(
+                    KeyKind.NORMALISED,
+                    random -> Row.of(SCHEMA, random.nextInt(9) == 0 ? null : "k" + random.nextInt(3), number(random))),
             new Keys(KeyKind.OBJECT, random -> new Pair<>(random.nextInt(3), mixed(random))),
             new Keys(KeyKind.OBJECT, random -> new Word((random.nextBoolean() ? "w" : "W") + random.nextInt(100))),
             new Keys(KeyKind.OBJECT, random -> new Measure(number(random))),
@@ -202,7 +212,7 @@ final class KeyKindsTest {
             List<Object> expected = new ArrayList<>();
             add(table, first, true, expected);
             for (int round = 0; round < 6; round++) {
-                List<Object> keys = some(random, round < 4 ? kind : KEYS.get(random.nextInt(KEYS.size())), 40);
+                List<Object> keys = some(random, round < 4 ? kind : KEYS.get(random.nextInt(KEYS.size())), 80);
                 assertFinds(table, keys, expected);
                 RowType type = widened(table.rowType().ownCodec(), keys);
                 if (type.codec() != table.rowType().codec()) {
@@ -213,6 +223,18 @@ final class KeyKindsTest {
                 assertThat(round != 3 || table.kind() == kind.kind()).isTrue();
             }
         });
+    }
+
+    @Test
+    void aTableForAnyProbeFindsRowsWithOtherColumnNames() {
+        Row row = Row.of(SCHEMA, "a", 1.0);
+        for (UnaryOperator<Object> wrap : List.<UnaryOperator<Object>>of(key -> key, key -> Pair.of(1, key))) {
+            GroupByHash table = GroupByHash.forAnyProbe(widened(null, List.of(wrap.apply(row))));
+            table.add(wrap.apply(row));
+            assertThat(table.view().find(wrap.apply(row.rename("name", "label"))))
+                    .isZero();
+            assertThat(table.view().find(wrap.apply(row.with("name", "b")))).isEqualTo(GroupByHash.NONE);
+        }
     }
 
     @Test

@@ -12,7 +12,10 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.codec.TupleCodec;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -45,6 +48,12 @@ final class BatchBuilderTest {
         }
     }
 
+    private static final Schema SCHEMA = Schema.of()
+            .with("name", ColumnType.STRING)
+            .with("price", ColumnType.decimal(30, 2))
+            .with("share", ColumnType.DOUBLE)
+            .with("any", ColumnType.ANY);
+
     private static final List<LongFunction<Object>> KINDS = List.of(
             bits -> null,
             bits -> bits,
@@ -60,6 +69,12 @@ final class BatchBuilderTest {
             bits -> LocalDate.ofEpochDay(bits % 10_000),
             bits -> new Validated((int) bits),
             BatchBuilderTest::numbers,
+            bits -> Row.of(
+                    SCHEMA,
+                    bits % 3 == 0 ? null : "r" + bits,
+                    BigDecimal.valueOf(bits, 2),
+                    bits / 3.0,
+                    bits % 5 == 0 ? null : bits),
             bits -> new Priced((int) bits, money(bits), money(bits / 7)),
             bits -> Pair.of(bits, bits % 50 == 0 ? null : "v" + bits),
             bits -> Pair.of(bits % 500 == 0 ? "another class" : bits, numbers(bits)),
@@ -134,6 +149,16 @@ final class BatchBuilderTest {
         assertThat(RowType.of(other.fromDescriptor(builder.rowType().ownCodec().descriptor()))
                         .columns())
                 .isEqualTo(builder.rowType().columns());
+    }
+
+    record Sparse(Priced one, Priced other) {}
+
+    @Test
+    void manyNestedComponentsWithoutAValueDoNotEachWidenTheType() {
+        BatchBuilder builder = BatchBuilder.ofValues(codecs);
+        builder.add(new Sparse(null, null));
+        assertThat(builder.tryAdd(new Sparse(new Priced(1, new Money(BigDecimal.ONE, "a"), new Money(null, 2)), null)))
+                .isTrue();
     }
 
     @Test

@@ -120,7 +120,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         RowType pairType = RowType.pair(
                 RowType.of(codecs.widened(covering(Block::keyCodec, codecs), null)),
                 RowType.of(covering(Block::valueCodec, codecs)));
-        JoinTable table = new JoinTable(pairType, !type.emitsPairs(), false);
+        JoinTable table = JoinTable.forAnyProbe(pairType, !type.emitsPairs());
         try (BatchSource rows = new WidenedSource(read(codecs), pairType)) {
             for (Batch pairs = rows.next(); pairs != null; pairs = rows.next()) {
                 table.add(pairs);

@@ -191,7 +191,7 @@ final class ColumnProbe implements ColumnSink {
         Batch batch = keys;
         if (batch == null) {
             RowType type = lookup.keyType(key.make(rows, selected[0]));
-            batch = KeyKind.of(type) == KeyKind.OBJECT ? null : new Batch(type);
+            batch = KeyKind.forAnyProbe(type) == KeyKind.OBJECT ? null : new Batch(type);
         }
         if (batch != null && key.project(rows, selected, count, batch)) {
             keys = batch;

@@ -40,10 +40,19 @@ final class JoinTable {
      * @param emitsKeys whether the keys of this side appear in the output
      */
     JoinTable(RowType pairType, boolean isDistinct, boolean emitsKeys) {
+        this(pairType, GroupByHash.of(pairType.parts().get(0)), isDistinct, emitsKeys);
+    }
+
+    /** Returns a table to broadcast, for which the type of the probe keys is not known. */
+    static JoinTable forAnyProbe(RowType pairType, boolean isDistinct) {
+        return new JoinTable(pairType, GroupByHash.forAnyProbe(pairType.parts().get(0)), isDistinct, false);
+    }
+
+    private JoinTable(RowType pairType, GroupByHash keys, boolean isDistinct, boolean emitsKeys) {
         Batch pairs = new Batch(pairType);
         this.pairType = pairType;
         this.isDistinct = isDistinct;
-        this.keys = GroupByHash.of(pairs.keys().rowType());
+        this.keys = keys;
         this.values = pairs.values();
         this.rowKeys = emitsKeys && keys.kind() != KeyKind.BINARY ? pairs.keys() : null;
     }

@@ -65,6 +65,16 @@ class RowAggregatesTest extends SchemaRowsFixture {
     }
 
     @Test
+    void decimalsAndDoublesAreUnpivotedAsDoubles() {
+        Schema schema = Schema.of().with("net", ColumnType.decimal(9, 2)).with("weight", ColumnType.DOUBLE);
+        assertThat(session.of(List.of(Row.of(schema, new BigDecimal("1.25"), 0.5)))
+                        .unpivot(List.of("net", "weight"), "name", "value")
+                        .map(row -> row.get("value"))
+                        .collect())
+                .containsExactly(1.25, 0.5);
+    }
+
+    @Test
     void aPivotOfListedValuesAndDeclaredTypesRunsNoJobAtOnce() {
         LongAccumulator read = session.longAccumulator("read");
         Dataset<Long> numbers = session.range(0, 6).map(n -> {
