@@ -1,5 +1,6 @@
 package io.evenkeel.examples;
 
+import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -10,6 +11,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.DefaultJoranConfigurator;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs warnings and errors to standard error unless the user has configured Logback, whose own default is to log
@@ -18,14 +25,32 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 @ConfiguratorRank(ConfiguratorRank.FALLBACK)
 public final class DefaultLogging extends ContextAwareBase implements Configurator {
 
+    /** The CRC-32 of {@code conf/logback.xml} as it is released. */
+    private static final long RELEASED_CHECKSUM = 0xED8626D9L;
+
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
         DefaultJoranConfigurator userFiles = new DefaultJoranConfigurator();
         userFiles.setContext(loggers);
-        if (userFiles.configure(loggers) != ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY) {
+        if (isReleased(System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY))
+                || userFiles.configure(loggers) != ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY) {
             logWarnings(loggers);
         }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** Returns whether a file is the unchanged {@code conf/logback.xml}, which would take 60 ms to interpret. */
+    static boolean isReleased(@Nullable String file) {
+        if (file == null) {
+            return false;
+        }
+        try {
+            CRC32 checksum = new CRC32();
+            checksum.update(Files.readAllBytes(Path.of(file)));
+            return checksum.getValue() == RELEASED_CHECKSUM;
+        } catch (IOException | InvalidPathException e) {
+            return false; // Logback also takes URLs and resources
+        }
     }
 
     /** The same configuration as {@code conf/logback.xml}. */

@@ -66,6 +66,18 @@ final class CommandGrammar {
         return line;
     }
 
+    /**
+     * Loads picocli, whose class files are too old for the JVM's class data archive. It initializes no other class of the engine,
+     * so another thread may run it.
+     */
+    static void preload() {
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
+        CommandSpec spec = CommandSpec.create()
+                .addOption(OptionSpec.builder(LIST).build())
+                .addPositional(PositionalParamSpec.builder().build());
+        new CommandLine(CommandSpec.create().addSubcommand(SUBMIT, spec)).parseArgs(SUBMIT, LIST, EXAMPLE);
+    }
+
     private static CommandSpec submit() {
         CommandSpec spec = command(SUBMIT);
         addRunFlags(spec);

@@ -40,7 +40,9 @@ public final class Launcher {
     }
 
     /** Runs a command and ends the JVM with its exit code; after success the program's own threads may continue. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
+        Thread preloading = new Thread(CommandGrammar::preload, "evenkeel-preload");
+        preloading.start();
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         PrintStream out = new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), OUTPUT_BUFFER_BYTES),
@@ -56,6 +58,7 @@ public final class Launcher {
                 services(ExampleProgram.class),
                 services(Command.class),
                 () -> ServiceLoader.load(PackageFinder.class).findFirst());
+        preloading.join();
         int exitCode = new Launcher(environment).run(arguments);
         if (exitCode != ExitCode.DONE.value()) {
             System.exit(exitCode);
