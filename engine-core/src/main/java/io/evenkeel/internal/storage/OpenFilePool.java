@@ -1,14 +1,17 @@
 package io.evenkeel.internal.storage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.evenkeel.error.Cleanup;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +25,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenFilePool implements BlockFiles, Closeable {
 
-    /** The maximum number of idle files; a process may be limited to about a thousand open files. */
-    private static final int MOST = 128;
+    /** The number of idle files that is always allowed; a process may be limited to about a thousand open files. */
+    private static final int MIN_LIMIT = 128;
+
+    private static final int MAX_LIMIT = 4_096;
+
+    /** Idle files may take this share of the files that the process may open. */
+    private static final int LIMIT_DIVISOR = 16;
 
     private final BlockFiles files;
+    private final LongSupplier maxOpenFiles;
+
+    /** The maximum number of idle files. It is 0 until it is needed, because asking for it loads many classes. */
+    @GuardedBy("this")
+    private long limit;
 
     /** The idle files by path, longest idle first. */
     @GuardedBy("this")
@@ -42,7 +55,28 @@ public final class OpenFilePool implements BlockFiles, Closeable {
     private boolean closed;
 
     public OpenFilePool(BlockFiles files) {
+        this(files, OpenFilePool::processLimit);
+    }
+
+    /** @param maxOpenFiles returns the number of files that the process may open */
+    OpenFilePool(BlockFiles files, LongSupplier maxOpenFiles) {
         this.files = files;
+        this.maxOpenFiles = maxOpenFiles;
+    }
+
+    private static long processLimit() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
+    }
+
+    /** Reducers read the files in turn, so a pool that is smaller than their number never has the next one. */
+    @GuardedBy("this")
+    private boolean isOverfull() {
+        if (count > MIN_LIMIT && limit == 0) {
+            limit = Math.max(MIN_LIMIT, Math.min(MAX_LIMIT, maxOpenFiles.getAsLong() / LIMIT_DIVISOR));
+        }
+        return count > Math.max(MIN_LIMIT, limit);
     }
 
     @Override
@@ -110,7 +144,7 @@ public final class OpenFilePool implements BlockFiles, Closeable {
             if (!closed && seen == changes) {
                 idle.computeIfAbsent(path, unused -> new ArrayList<>(2)).add(file);
                 count++;
-                unwanted = count > MOST ? take(idle.keySet().iterator().next()) : null;
+                unwanted = isOverfull() ? take(idle.keySet().iterator().next()) : null;
             }
         }
         if (unwanted != null) {

@@ -21,7 +21,8 @@ final class OpenFilePoolTest {
     private Path directory;
 
     private final FaultyBlockFiles real = FaultyBlockFiles.counting();
-    private final OpenFilePool files = new OpenFilePool(real);
+    private long maxOpenFiles = 1_024;
+    private final OpenFilePool files = new OpenFilePool(real, () -> maxOpenFiles);
     private Path path;
 
     @BeforeEach
@@ -171,6 +172,18 @@ final class OpenFilePoolTest {
         }
         assertThat(real.mostOpen()).isEqualTo(129);
         assertThat(real.open()).isEqualTo(128);
+    }
+
+    @Test
+    void keepsMoreFilesWhereTheProcessMayOpenMore() throws IOException {
+        maxOpenFiles = 16 * 200;
+        for (int i = 0; i < 300; i++) {
+            write(directory.resolve("many" + i), "text");
+        }
+        for (int i = 0; i < 300; i++) {
+            read(directory.resolve("many" + i));
+        }
+        assertThat(real.open()).isEqualTo(200);
     }
 
     @Test

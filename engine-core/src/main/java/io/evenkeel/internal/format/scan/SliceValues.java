@@ -28,7 +28,7 @@ public final class SliceValues {
     /** The minimum number of rows needed to infer the notation of a column. */
     private static final int MIN_SAMPLE_ROWS = 16;
 
-    /** Strings of this average length are cheaper to copy than to look up, if a third of a sample of this size is distinct. */
+    /** Strings are cheaper to copy than to look up if 3/4 of a sample of this size are distinct, or 1/3 at this average length. */
     private static final int LONG_BYTES = 20;
 
     private static final int LONG_SAMPLE = 1 << 13;
@@ -81,10 +81,7 @@ public final class SliceValues {
         use(into.dictionary());
         if (!into.isFlat() && remembers(count, into.hasIds() ? MAX_IN_DICTIONARY : maxOthers)) {
             number(count, false);
-            if (into.isString()
-                    && known.size() > LONG_SAMPLE
-                    && known.storedBytes() > (long) LONG_BYTES * known.size()
-                    && 3L * known.size() > rows) {
+            if (into.isString() && isMostlyDistinct()) {
                 into.expectDistinct();
             }
             return values.write(numbers, count, known.size(), into, at);
@@ -97,6 +94,12 @@ public final class SliceValues {
             row++;
         }
         return row;
+    }
+
+    private boolean isMostlyDistinct() {
+        long distinct = known.size();
+        boolean areLong = known.storedBytes() > LONG_BYTES * distinct;
+        return distinct > LONG_SAMPLE && (areLong ? 3 * distinct > rows : 4 * distinct > 3 * rows);
     }
 
     private int parse(WordParser usual, ComponentWriter into, int at, int count) {
