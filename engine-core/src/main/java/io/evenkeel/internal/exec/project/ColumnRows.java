@@ -229,11 +229,24 @@ public final class ColumnRows {
         return assembler.make(columns, from + index);
     }
 
-    /** Returns a function that creates the row at a position. The rows must not be mapped. */
+    /**
+     * Returns a function that creates the row at a position. It prefetches values as long as it is asked for the rows in their
+     * order. The rows must not be mapped.
+     */
     public IntFunction<@Nullable Object> byPosition() {
         RowAssembler rowAssembler = Objects.requireNonNull(assembler);
         rowAssembler.preload(columns);
-        return position -> rowAssembler.make(columns, position);
+        return new IntFunction<>() {
+            private int prefetched = from;
+
+            @Override
+            public Object apply(int position) {
+                if (position == prefetched) {
+                    prefetched = prefetch(position);
+                }
+                return rowAssembler.make(columns, position);
+            }
+        };
     }
 
     /** Creates the row at an index and applies the steps, none of which may be a filter. */
