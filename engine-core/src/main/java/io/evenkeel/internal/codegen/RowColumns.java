@@ -48,6 +48,8 @@ public final class RowColumns {
                         BigInteger.TEN.pow(digits).longValueExact()));
             } else if (!(part instanceof RowForm.Unread
                     || SchemaRowCode.hasType(part, type)
+                    || (present instanceof RowForm.Elements nested
+                            && type.fields().equals(Optional.ofNullable(nested.schema())))
                     || (present instanceof RowForm.Column && isReadAsDeclared(type)))) {
                 return Optional.empty();
             }

@@ -1,15 +1,16 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowShredder;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
+import io.evenkeel.record.Row;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -140,13 +141,8 @@ public final class ComponentWriter {
     /** Sets the value of a row. */
     public void set(int row, @Nullable Object object) {
         if (isNested()) {
-            for (ComponentWriter property : properties) {
-                property.set(
-                        row,
-                        object == null
-                                ? null
-                                : Objects.requireNonNull(property.layout.component())
-                                        .valueOf(object));
+            for (int i = 0; i < properties.size(); i++) {
+                properties.get(i).set(row, object == null ? null : propertyOf(object, i));
             }
         } else if (kind != null) {
             value.setWord(row, object == null ? 0 : kind.word(object));
@@ -163,6 +159,11 @@ public final class ComponentWriter {
         if (isPresent != null) {
             isPresent.setWord(row, object == null ? 0 : 1);
         }
+    }
+
+    private @Nullable Object propertyOf(Object nested, int index) {
+        RecordShape.Component component = properties.get(index).layout.component();
+        return component == null ? ((Row) nested).get(index) : component.valueOf(nested);
     }
 
     /** Sets a string from its bytes in some slices. Returns false if the caller has to create it and call {@link #set}. */

@@ -13,13 +13,14 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mapping of a reader's rows to columns. Rows with a schema are split, and records and beans also when they are
+ * The mapping of a reader's rows to columns. Records, beans and rows with a schema are split, also when they are
  * nested; numbers and logical types become words; lists of all these have child vectors; any other value is one column.
  * Immutable.
  *
@@ -50,7 +51,7 @@ public record ScanLayout(
         return RowClass.isRowClass(type) ? of(RowClass.of(type)) : Optional.empty();
     }
 
-    /** Works like {@link #of(Class)}, and also splits the rows of a schema. Their nested rows are one column each. */
+    /** Works like {@link #of(Class)}, and also splits the rows of a schema. */
     public static Optional<ScanLayout> of(RowClass rowClass) {
         if (rowClass.schema().isPresent()) {
             return rowClass.schema()
@@ -148,10 +149,8 @@ public record ScanLayout(
                     && nested.javaClass() == declared
                     && nested.arguments().isEmpty()
                     && !enclosing.contains(declared)) {
-                Optional<int[]> components = componentsOf(nested.rowClass());
-                if (components.isPresent() && properties + components.get().length <= MAX_SPLIT_PROPERTIES) {
-                    properties += components.get().length;
-                    ScanLayout row = row(nested.rowClass(), components.get());
+                ScanLayout row = nested(nested.rowClass());
+                if (row != null) {
                     return new ScanLayout(
                             new RowForm.OrNull(columns++, row.form()), component, row.properties(), null, false, false);
                 }
@@ -167,6 +166,18 @@ public record ScanLayout(
                     elements,
                     isStoredAsItIs && type instanceof ValueType.Scalar,
                     !isStoredAsItIs);
+        }
+
+        /** Returns null if such rows are not split. */
+        private @Nullable ScanLayout nested(RowClass rowClass) {
+            int count = rowClass.properties().size();
+            Schema schema = rowClass.schema().orElse(null);
+            int[] components = schema != null ? null : componentsOf(rowClass).orElse(null);
+            if (count == 0 || properties + count > MAX_SPLIT_PROPERTIES || (schema == null && components == null)) {
+                return null;
+            }
+            properties += count;
+            return schema != null ? row(rowClass, schema) : row(rowClass, Objects.requireNonNull(components));
         }
 
         private @Nullable ScanLayout elements(ValueType type) {
