@@ -102,20 +102,18 @@ public final class BlockStore implements CachedBlocks {
     public Records<Object> readOrKeep(
             BlockId.DatasetBlock id, StorageLevel level, TaskAttemptId reader, Runnable check, RowsSource source)
             throws Exception {
-        return readOrKeep(id, level, false, null, reader, check, source);
+        return readOrKeep(id, level, null, reader, check, source);
     }
 
     /**
      * Returns the rows of a partition of any cache, temporary or not.
      *
-     * @param isTemporary whether the engine added the cache, so that rows which can't be serialized are held as objects
-     * @param lostMessage the error if a temporary cache lacks rows that it has written to disk; null to recompute them
+     * @param temporary null if the program has asked for the cache
      */
     public Records<Object> readOrKeep(
             BlockId.DatasetBlock id,
             StorageLevel level,
-            boolean isTemporary,
-            @Nullable String lostMessage,
+            @Nullable TemporaryCache temporary,
             TaskAttemptId reader,
             Runnable check,
             RowsSource source)
@@ -132,14 +130,15 @@ public final class BlockStore implements CachedBlocks {
         }
         Records<Object> rows = source.open();
         try {
-            if (isTemporary) {
-                TemporaryRows temporary = TemporaryRows.of(rows, codecs);
-                if (lostMessage != null && temporary.areSerializable()) {
+            if (temporary != null) {
+                TemporaryRows checked = TemporaryRows.of(rows, codecs);
+                String lostMessage = temporary.lostMessage();
+                if (lostMessage != null && checked.areSerializable()) {
                     throw new EngineException(ErrorCode.INPUT_UNREADABLE, lostMessage);
                 }
-                return temporary.areSerializable()
-                        ? new BlockWriter(this, id, level, reader, check).keepOnDiskOrFail(temporary)
-                        : new BlockWriter(this, id, StorageLevel.MEMORY_ONLY, reader, check).keep(temporary);
+                return checked.areSerializable()
+                        ? new BlockWriter(this, id, level, reader, check).keepOnDiskOrFail(checked)
+                        : new BlockWriter(this, id, StorageLevel.MEMORY_ONLY, reader, check).keep(checked);
             }
             Records<Object> kept = new BlockWriter(this, id, level, reader, check).keep(rows);
             if (level.copies() > 1) {

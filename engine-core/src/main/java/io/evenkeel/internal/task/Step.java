@@ -2,6 +2,7 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.cache.TemporaryCache;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.StoredSource;
@@ -125,15 +126,13 @@ public sealed interface Step extends Serializable {
      * Caches the rows of another step, or reads them from the cache.
      *
      * @param dataset identifies the cached rows
-     * @param isTemporary whether the engine added the cache, and not the program
-     * @param lostMessage the error if serializable rows are not cached; null if they are computed then
+     * @param temporary null if the program has asked for the cache
      */
     record CacheStep(
             int input,
             NodeId dataset,
             StorageLevel level,
-            boolean isTemporary,
-            @Nullable String lostMessage) implements Step {
+            @Nullable TemporaryCache temporary) implements Step {
 
         @Override
         public NodeId node() {
@@ -152,7 +151,7 @@ public sealed interface Step extends Serializable {
 
         @Override
         public Step moved(IntUnaryOperator places, BitSet kept) {
-            return new CacheStep(places.applyAsInt(input), dataset, level, isTemporary, lostMessage);
+            return new CacheStep(places.applyAsInt(input), dataset, level, temporary);
         }
 
         @Override

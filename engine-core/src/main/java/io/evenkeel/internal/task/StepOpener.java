@@ -204,8 +204,7 @@ final class StepOpener implements Closeable {
                     .readOrKeep(
                             input().block(step.dataset()),
                             step.level(),
-                            step.isTemporary(),
-                            step.lostMessage(),
+                            step.temporary(),
                             task.attempt(),
                             task::checkCancelled,
                             () -> {

@@ -231,8 +231,7 @@ class BlockStoreTest {
                 assertThatThrownBy(() -> store.readOrKeep(
                                 id,
                                 StorageLevel.DISK_ONLY,
-                                true,
-                                null,
+                                new TemporaryCache(null),
                                 attempt(0),
                                 () -> {},
                                 () -> new IteratorRecords<>(rows(id, 200).iterator())))

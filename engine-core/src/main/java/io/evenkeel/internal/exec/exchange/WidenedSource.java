@@ -4,6 +4,8 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,9 @@ public final class WidenedSource implements BatchSource {
     private final Batch widened;
 
     private @Nullable RowType lastType;
-    private boolean needsWidening;
+
+    /** Converts pairs of that type; null if they need no conversion. */
+    private @Nullable BiConsumer<Batch, Batch> widening;
 
     /** Takes over the input. */
     public WidenedSource(BatchSource input, RowType pairs) {
@@ -31,14 +35,13 @@ public final class WidenedSource implements BatchSource {
         }
         if (pairs.rowType() != lastType) {
             lastType = pairs.rowType();
-            needsWidening = !isSame(pairs.rowType(), widened.rowType());
+            widening = isSame(pairs.rowType(), widened.rowType()) ? null : byParts(pairs.rowType(), widened.rowType());
         }
-        if (!needsWidening) {
+        if (widening == null) {
             return pairs;
         }
         widened.size(0);
-        widen(pairs.keys(), widened.keys());
-        widen(pairs.values(), widened.values());
+        widening.accept(pairs, widened);
         widened.size(pairs.size());
         return widened;
     }
@@ -52,29 +55,41 @@ public final class WidenedSource implements BatchSource {
                         .allMatch(i -> isSame(one.parts().get(i), other.parts().get(i)));
     }
 
-    private static void widen(Batch rows, Batch into) {
-        RowType type = rows.rowType();
-        RowType wider = into.rowType();
+    /** Returns the function that replaces the rows of a batch of a wider type with those of a narrower one. */
+    private static BiConsumer<Batch, Batch> widening(RowType type, RowType wider) {
         boolean haveParts = type.withoutNull().kind() == RowType.Kind.PARTS
                 && wider.withoutNull().kind() == RowType.Kind.PARTS;
+        BiConsumer<Batch, Batch> recoding = (rows, into) -> into.recode(rows);
         if (isSame(type, wider)) {
-            into.append(rows);
+            return (rows, into) -> into.append(rows);
         } else if (type.kind() == RowType.Kind.NULLABLE) {
-            if (haveParts && rows.column(0).isAlwaysSet()) {
-                widen(rows.part(0), into);
-            } else {
-                into.recode(rows);
-            }
+            BiConsumer<Batch, Batch> ofValues = haveParts ? widening(type.withoutNull(), wider) : recoding;
+            return (rows, into) -> {
+                if (haveParts && rows.column(0).isAlwaysSet()) {
+                    ofValues.accept(rows.part(0), into);
+                } else {
+                    into.recode(rows);
+                }
+            };
         } else if (wider.kind() == RowType.Kind.NULLABLE && (haveParts || isSame(type, wider.withoutNull()))) {
-            into.column(0).fill(1);
-            widen(rows, into.part(0));
-        } else if (haveParts) {
-            for (int i = 0; i < type.parts().size(); i++) {
-                widen(rows.part(i), into.part(i));
-            }
-        } else {
-            into.recode(rows);
+            BiConsumer<Batch, Batch> ofValues = widening(type, wider.withoutNull());
+            return (rows, into) -> {
+                into.column(0).fill(1);
+                ofValues.accept(rows, into.part(0));
+            };
         }
+        return haveParts ? byParts(type, wider) : recoding;
+    }
+
+    private static BiConsumer<Batch, Batch> byParts(RowType type, RowType wider) {
+        List<BiConsumer<Batch, Batch>> parts = IntStream.range(0, type.parts().size())
+                .mapToObj(i -> widening(type.parts().get(i), wider.parts().get(i)))
+                .toList();
+        return (rows, into) -> {
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).accept(rows.part(i), into.part(i));
+            }
+        };
     }
 
     @Override

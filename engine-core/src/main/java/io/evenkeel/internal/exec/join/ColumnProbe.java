@@ -16,6 +16,7 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,13 @@ final class ColumnProbe implements ColumnSink {
         }
     }
 
-    /** How batches of one form are joined. */
-    private record Plan(RowFilter filters, RowProjection key, RecordLoops values, JoinedColumns output) {}
+    /**
+     * How batches of one form are joined.
+     *
+     * @param values creates the probe values for the condition; null if there is none
+     */
+    private record Plan(
+            RowFilter filters, RowProjection key, @Nullable RecordLoops values, JoinedColumns output) {}
 
     private final JoinSpec spec;
     private final Lookup lookup;
@@ -144,7 +150,9 @@ final class ColumnProbe implements ColumnSink {
                         .map(key -> new Plan(
                                 filters,
                                 key,
-                                rows.records().on(pair.parts().get(1)),
+                                condition == null
+                                        ? null
+                                        : rows.records().on(pair.parts().get(1)),
                                 new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
     }
 
@@ -155,7 +163,8 @@ final class ColumnProbe implements ColumnSink {
         for (int from = 0, to; from < count && last == NOT_STOPPED; from = to) {
             to = condition == null
                     ? count
-                    : condition.narrow(current.values(), rows.columns(), selected, groups, from, count);
+                    : condition.narrow(
+                            Objects.requireNonNull(current.values()), rows.columns(), selected, groups, from, count);
             matches.start(groups, from, to, emit);
             last = emitMatches(rows, current);
         }

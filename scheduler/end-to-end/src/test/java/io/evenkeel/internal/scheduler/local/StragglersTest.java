@@ -151,7 +151,7 @@ class StragglersTest {
         private static final Kind SHARED = new Kind();
         private static final Set<Kind> KNOWN = Set.of(SHARED);
 
-        @SuppressWarnings("UnusedVariable")
+        @SuppressWarnings("UnusedVariable") // makes the class mutable
         private int uses;
     }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
 /** Executes the driver's commands in an executor process, and reports the results. */
@@ -47,6 +48,7 @@ final class TaskEndpoint implements Endpoint {
     /** The parts that tasks share, by the driver's numbers; belongs to the endpoint. */
     private final Map<Integer, Object> shared = new HashMap<>();
 
+    private final AtomicBoolean isStopping = new AtomicBoolean();
     private final ScheduledExecutorService heart =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("evenkeel-heart"));
 
@@ -124,7 +126,7 @@ final class TaskEndpoint implements Endpoint {
 
     /** Stops on a separate thread: it waits for tasks, which may still send messages. */
     private void stop() {
-        if (heart.isShutdown()) {
+        if (isStopping.getAndSet(true)) {
             return; // the process must not end before the first call has finished
         }
         heart.shutdownNow();

@@ -67,7 +67,7 @@ class UndeliverableMessagesTest {
     private static final class Money extends Number {
         private static final long serialVersionUID = 1;
 
-        @SuppressWarnings({"serial", "UnusedVariable"})
+        @SuppressWarnings({"serial", "UnusedVariable"}) // makes serialisation fail
         private final Thread lock = Thread.currentThread();
 
         @Override
