@@ -308,7 +308,10 @@ public final class InputListing {
                             + " file");
         }
         if (file.path() instanceof LocalPath local && !Files.isReadable(local.path())) {
-            throw new EngineException(ErrorCode.INPUT_UNREADABLE, file.path() + " can't be read: permission denied");
+            throw new EngineException(
+                    ErrorCode.INPUT_UNREADABLE,
+                    file.path() + " can't be read: "
+                            + (Files.exists(local.path()) ? "permission denied" : "no such file or directory"));
         }
         files.add(InputFile.of(
                         StoredFile.of(file),

@@ -171,6 +171,7 @@ public final class OutputDirectory implements JobOutput {
                 Files.createFile(workingPath().resolve(mark));
             }
             Files.createFile(workingPath().resolve(SUCCESS));
+            new UnfinishedCommits().completeAbove(location()); // a job for the whole table may have died meanwhile
             if (update == null) {
                 staging.publish();
             } else {

@@ -6,12 +6,15 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.storage.DirectoryName;
 import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.OwnerFile;
+import io.evenkeel.internal.storage.store.Backoff;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -44,6 +47,9 @@ import org.slf4j.LoggerFactory;
  * <p>Confined to one thread.
  */
 final class OutputStaging {
+
+    private static final int POLL_MILLIS = 10;
+    private static final int MAX_WAIT_MILLIS = 2_000;
 
     private static final String NEW = "new";
     private static final String OLD = "old";
@@ -100,6 +106,9 @@ final class OutputStaging {
                     throw inUse(output, "choose another directory, or wait for it to finish", other);
                 }
             }
+            if (isMade && entries(output).size() > 1) {
+                throw new EngineException(ErrorCode.OUTPUT_EXISTS, "another job has just written to " + output);
+            }
             return staging;
         } catch (IOException | RuntimeException e) {
             staging.remove(e);
@@ -144,11 +153,20 @@ final class OutputStaging {
 
     private static List<Path> places(Path output) throws IOException {
         Path temporary = output.resolve(OutputDirectory.ATTEMPTS);
-        return Files.isDirectory(temporary)
-                ? entries(temporary).stream()
-                        .filter(entry -> DirectoryName.parse(nameOf(entry)).isPresent())
-                        .toList()
-                : List.of();
+        try {
+            return Files.isDirectory(temporary)
+                    ? entries(temporary).stream()
+                            .filter(entry -> DirectoryName.parse(nameOf(entry)).isPresent())
+                            .toList()
+                    : List.of();
+        } catch (NoSuchFileException e) {
+            return List.of(); // its job has just ended
+        } catch (AccessDeniedException e) {
+            if (Files.exists(output.resolve(OutputDirectory.SUCCESS))) {
+                return List.of(); // a commit removes this mark first
+            }
+            throw e;
+        }
     }
 
     private static String nameOf(Path entry) {
@@ -232,11 +250,22 @@ final class OutputStaging {
         return Stream.of(CLEARING, FILLING, RENAMES).anyMatch(name -> Files.exists(place.resolve(name)));
     }
 
+    /** Returns whether a commit to a directory is known to have begun. */
+    static boolean isCommitting(Path output) {
+        try {
+            return places(output).stream().anyMatch(OutputStaging::isBegun);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Resumes a started commit from its current step. */
     private void complete() throws IOException {
         if (Files.exists(place.resolve(CLEARING))) {
             Path old = place.resolve(OLD);
-            Files.createDirectories(old);
+            if (!Files.isDirectory(old)) {
+                Files.createDirectory(old);
+            }
             moveAll(output, old, true);
             renaming.rename(place.resolve(CLEARING), place.resolve(FILLING));
         }
@@ -331,10 +360,15 @@ final class OutputStaging {
     /** Completes or removes the staging areas of processes that died while writing to a directory. */
     static void settle(Path output) throws IOException {
         for (Path place : places(output)) {
-            Optional<OwnerFile> owner = OwnerFile.takeOver(place);
-            if (owner.isPresent()) {
-                new OutputStaging(output, place, owner.get(), Renaming.ORDINARY).settle();
-            }
+            settle(output, place);
+        }
+    }
+
+    /** One thread at a time: if a second one tested the lock, closing its file would release the lock of the first. */
+    private static synchronized void settle(Path output, Path place) throws IOException {
+        Optional<OwnerFile> owner = OwnerFile.takeOver(place);
+        if (owner.isPresent()) {
+            new OutputStaging(output, place, owner.get(), Renaming.ORDINARY).settle();
         }
     }
 
@@ -360,30 +394,32 @@ final class OutputStaging {
     }
 
     /**
-     * Checks that a directory holds one output and not parts of two.
+     * Checks that a directory holds one output and not parts of two. It briefly waits for a commit that is running.
      *
      * @throws EngineException with {@link ErrorCode#INPUT_UNREADABLE} if its files are being replaced
      */
     static void requireWhole(Path input) throws IOException {
-        if (places(input).isEmpty()) {
-            return;
-        }
-        IOException failure = null;
-        try {
-            settle(input);
-        } catch (IOException e) {
-            failure = e;
-        }
-        for (Path place : places(input)) {
-            if (isBegun(place)) {
+        for (int waited = 0; !places(input).isEmpty(); waited += POLL_MILLIS) {
+            IOException failure = null;
+            try {
+                settle(input);
+            } catch (IOException e) {
+                failure = e;
+            }
+            Optional<Path> begun =
+                    places(input).stream().filter(OutputStaging::isBegun).findAny();
+            if (begun.isEmpty()) {
+                return;
+            } else if (failure != null || waited >= MAX_WAIT_MILLIS) {
                 throw new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
                         "the files in " + input + " are being replaced by another job"
                                 + (failure == null
-                                        ? "; read them when it has ended" + recoveryAdvice(place)
+                                        ? "; read them when it has ended" + recoveryAdvice(begun.get())
                                         : " that has died, and can't be completed: " + FileFailures.reason(failure)),
                         failure);
             }
+            Backoff.sleep(POLL_MILLIS);
         }
     }
 

@@ -24,6 +24,11 @@ final class PartNames {
         return mark.isEmpty() ? name : name.substring(0, digits) + "-" + mark + name.substring(digits);
     }
 
+    /** Returns whether a name is that of a part file of this engine or of Spark. */
+    static boolean isPart(String fileName) {
+        return fileName.startsWith("part-");
+    }
+
     /** Returns whether a file name follows this engine's pattern. Spark's names have a UUID with dashes. */
     static boolean isOwn(String fileName) {
         return OWN.matcher(fileName).matches();

@@ -110,6 +110,9 @@ final class PathPattern {
         List<FileStatus> found = new ArrayList<>();
         for (FilePath path : reached) {
             commits.completeAbove(path);
+            if (PartNames.isPart(path.name()) && path.parent().isPresent()) {
+                commits.completeAt(path.parent().get());
+            }
             path.store().look(path).ifPresent(found::add);
         }
         return found;

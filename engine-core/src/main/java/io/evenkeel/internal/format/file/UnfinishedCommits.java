@@ -4,12 +4,15 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.storage.store.Backoff;
 import io.evenkeel.internal.storage.store.FilePath;
+import io.evenkeel.internal.storage.store.FileStatus;
 import io.evenkeel.internal.storage.store.LocalPath;
 import io.evenkeel.internal.storage.store.StorePath;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,12 +28,15 @@ final class UnfinishedCommits {
     private static final int MAX_WAIT_SECONDS = 30;
 
     private final Set<FilePath> checked = new HashSet<>();
+
+    /** The time of {@code _SUCCESS} in each directory in which a pattern or part file was looked up. Every commit renews it. */
+    private final Map<FilePath, Optional<Long>> marks = new HashMap<>();
+
     private boolean sawWriter;
     private boolean sawCommit;
 
     /**
-     * Lists an input so that it has all of a commit or none of it. If a job writes to one of its remote directories, it is listed
-     * until two passes agree and the second has found no commit in progress.
+     * Lists an input so that it has all of a commit or none of it. If a job writes to one of its remote directories, or commits meanwhile, it is listed until two passes agree and the second has found no commit in progress.
      */
     static List<FilePiece> listConsistently(String input, Function<UnfinishedCommits, List<FilePiece>> listing) {
         Object previous = List.of(input);
@@ -38,12 +44,14 @@ final class UnfinishedCommits {
             UnfinishedCommits commits = new UnfinishedCommits();
             try {
                 List<FilePiece> files = listing.apply(commits);
+                commits.checkMarks();
                 Object result = files.stream().map(FilePiece::path).toList();
                 if (!commits.sawWriter || (!commits.sawCommit && result.equals(previous))) {
                     return files;
                 }
                 previous = result;
             } catch (EngineException e) {
+                commits.checkMarks();
                 Object result = String.valueOf(e.getMessage());
                 if (!commits.sawWriter || (!commits.sawCommit && result.equals(previous))) {
                     throw e;
@@ -56,12 +64,13 @@ final class UnfinishedCommits {
                 "other jobs kept changing " + input + " while it was listed; read it again");
     }
 
-    /** Completes the commits of the tables that a path is a partition or a part file of. The path need not exist. */
+    /** Completes the commits of the tables that a path is a partition or a local part file of. The path need not exist. */
     void completeAbove(FilePath path) throws IOException {
         for (FilePath absolute : PathAliases.of(path)) {
             Optional<FilePath> parent = absolute.parent();
+            boolean isLocalPart = absolute instanceof LocalPath && PartNames.isPart(absolute.name());
             if (parent.isPresent()
-                    && (PathColumn.of(absolute.name()).isPresent() || PartNames.isOwn(absolute.name()))) {
+                    && (isLocalPart || PathColumn.of(absolute.name()).isPresent())) {
                 completeAt(parent.get());
             }
         }
@@ -72,11 +81,35 @@ final class UnfinishedCommits {
         if (!checked.add(directory)) {
             return;
         }
+        marks.put(directory, markOf(directory));
         completeAbove(directory);
         if (directory instanceof LocalPath local) {
             OutputStaging.requireWhole(local.path());
         } else {
             complete((StorePath) directory);
+        }
+    }
+
+    /** Discards this pass if a commit to one of the checked directories has begun since it was checked. */
+    private void checkMarks() {
+        marks.forEach((directory, before) -> {
+            boolean isCommitting = before.isEmpty()
+                    && directory instanceof LocalPath local
+                    && OutputStaging.isCommitting(local.path());
+            if (isCommitting || !before.equals(markOf(directory))) {
+                noteCommit();
+            }
+        });
+    }
+
+    private static Optional<Long> markOf(FilePath directory) {
+        try {
+            return directory
+                    .store()
+                    .look(directory.resolve(OutputDirectory.SUCCESS))
+                    .map(FileStatus::modifiedMicros);
+        } catch (IOException e) {
+            return Optional.empty(); // An account may have access to one partition only.
         }
     }
 

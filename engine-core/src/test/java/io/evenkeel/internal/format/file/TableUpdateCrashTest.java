@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.OutputStaging.Renaming;
 import io.evenkeel.internal.format.text.TextFormat;
 import io.evenkeel.internal.record.IteratorRecords;
+import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.MemoryStore;
 import io.evenkeel.testing.MemoryDirectory;
@@ -149,6 +150,51 @@ class TableUpdateCrashTest {
         }
         assertThat(read(table)).isEqualTo(updated);
         return isCommitted;
+    }
+
+    @Test
+    void aJobForOnePartitionCommitsAfterAKilledJobForItsTable() throws Exception {
+        Path table = directory.resolve("table");
+        create(table.toString());
+        JobOutput ofPartition = JobOutput.prepare(table + "/dt=2", true, List.of());
+        Renaming dying = (from, to) -> {
+            Renaming.ORDINARY.rename(from, to); // of the journal, which decides the commit
+            throw new ThreadKilled();
+        };
+        assertThatThrownBy(() -> write(OutputDirectory.prepare(table.toString(), update(true), dying), ADDED))
+                .isInstanceOf(ThreadKilled.class);
+        Path staging = table.resolve("_temporary");
+        Path image = directory.resolve("staging");
+        copy(staging, image);
+        FileTree.delete(staging);
+        Files.move(image, staging);
+
+        write(ofPartition, List.of("c=a;latest"));
+        assertThat(read(table.toString())).containsExactly("c=a;latest", OLD.get(0), ADDED.get(2));
+    }
+
+    private static final class ThreadKilled extends Error {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPatternIsListedAgainIfACommitOverlapsIt(boolean isRemote) throws Exception {
+        String table =
+                isRemote ? "memory://updates/table" : directory.resolve("table").toString();
+        create(table);
+        int[] passes = {0};
+        UnfinishedCommits.listConsistently(table, commits -> {
+            try {
+                PathPattern.matches(table + "/dt=*/*/part-*", commits);
+                if (passes[0]++ == 0) {
+                    Thread.sleep(20); // the times of files are coarse
+                    write(JobOutput.prepare(table, update(false)), ADDED);
+                }
+                return List.of();
+            } catch (Exception e) {
+                throw new AssertionError(e);
+            }
+        });
+        assertThat(passes[0]).isEqualTo(2);
     }
 
     @ParameterizedTest
