@@ -21,7 +21,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Generates the code that creates a {@link Row}, in a form that the JIT can eliminate like a record. Stateless. */
-final class SchemaRowCode {
+public final class SchemaRowCode {
 
     /** A longer chain of comparisons is slower than the schema's hash table for a name that is not a constant. */
     private static final int MAX_INDEXED_COLUMNS = 16;
@@ -30,7 +30,15 @@ final class SchemaRowCode {
             member(null, void.class, Schema.class, Object[].class, ColumnIndex.class);
     private static final MethodHandle CONVERT = member("converted", Object.class, Schema.Column.class, Object.class);
 
+    private static final String CONVERTED = MethodType.methodType(Object.class, Object.class, Schema.Column.class)
+            .toMethodDescriptorString();
+
     private SchemaRowCode() {}
+
+    /** Returns a value as a column holds it. Generated code calls this. */
+    public static @Nullable Object converted(@Nullable Object value, Schema.Column column) throws Throwable {
+        return (Object) CONVERT.invokeExact(column, value);
+    }
 
     /**
      * Pushes a row. Values that may not have the types of their columns are converted.
@@ -59,25 +67,20 @@ final class SchemaRowCode {
         for (int i : read) {
             code.visitInsn(Opcodes.DUP);
             code.visitIntInsn(Opcodes.SIPUSH, i);
-            if (hasType(parts.get(i), schema.column(i).type())) {
-                loader.accept(parts.get(i), Object.class);
-            } else {
-                generated.load(code, CONVERT.bindTo(schema.column(i)), MethodHandle.class);
-                loader.accept(parts.get(i), Object.class);
-                invoke(code, CONVERT.type().dropParameterTypes(0, 1));
+            loader.accept(parts.get(i), Object.class);
+            if (!hasType(parts.get(i), schema.column(i).type())) {
+                generated.load(code, schema.column(i), Schema.Column.class);
+                code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, Type.getInternalName(SchemaRowCode.class), "converted", CONVERTED, false);
             }
             code.visitInsn(Opcodes.AASTORE);
         }
         generated.load(code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
-        invoke(code, CONSTRUCTOR.type());
-    }
-
-    private static void invoke(MethodVisitor code, MethodType type) {
         code.visitMethodInsn(
                 Opcodes.INVOKEVIRTUAL,
                 Type.getInternalName(MethodHandle.class),
                 "invokeExact",
-                type.toMethodDescriptorString(),
+                CONSTRUCTOR.type().toMethodDescriptorString(),
                 false);
     }
 

@@ -134,6 +134,11 @@ public sealed interface Step extends Serializable {
             StorageLevel level,
             @Nullable TemporaryCache temporary) implements Step {
 
+        /** Returns the step for a {@link TemporaryCache} with this message. */
+        public CacheStep asTemporary(@Nullable String lostMessage) {
+            return new CacheStep(input, dataset, level, new TemporaryCache(lostMessage));
+        }
+
         @Override
         public NodeId node() {
             return dataset;

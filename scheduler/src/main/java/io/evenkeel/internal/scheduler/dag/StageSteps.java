@@ -1,7 +1,6 @@
 package io.evenkeel.internal.scheduler.dag;
 
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.internal.cache.TemporaryCache;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -109,11 +108,8 @@ final class StageSteps extends PlanFold<Integer> {
                 ? "a partition of the temporary copy for " + node.callSite() + " was lost, and its rows may differ if"
                         + " they are recomputed. Run the job again, or call checkpoint(directory) on that input."
                 : null;
-        return add(new Step.CacheStep(
-                of(node.input()),
-                node.id(),
-                node.level(),
-                node.isTemporary() ? new TemporaryCache(lostMessage) : null));
+        Step.CacheStep step = new Step.CacheStep(of(node.input()), node.id(), node.level(), null);
+        return add(node.isTemporary() ? step.asTemporary(lostMessage) : step);
     }
 
     @Override

@@ -9,12 +9,14 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -36,6 +38,23 @@ class NestedRowsTest {
     @AfterAll
     void close() {
         session.close();
+    }
+
+    @Test
+    void aNestedDecimalThatDoesNotFitMakesItsRowBadWhateverIsRead() throws IOException {
+        Path file = Files.write(
+                directory.resolve("prices.json"),
+                IntStream.range(0, 5_000)
+                        .mapToObj(id -> "{\"id\":" + id + ",\"s\":[{\"p\":" + (id == 4_000 ? "1.234" : "1.5") + "}]}")
+                        .toList());
+        ColumnType prices = ColumnType.list(ColumnType.struct(Schema.of().with("p", ColumnType.decimal(5, 2))));
+        Dataset<Row> rows = session.json(file.toString())
+                .skipBadRows()
+                .records(Schema.of().with("id", ColumnType.LONG).with("s", prices));
+
+        assertThat(rows.count()).isEqualTo(4_999);
+        assertThat(rows.map(row -> row.getLong("id")).collect()).hasSize(4_999).doesNotContain(4_000L);
+        assertThat(rows.collect()).hasSize(4_999);
     }
 
     @Test

@@ -69,8 +69,8 @@ class RowAggregatesTest extends SchemaRowsFixture {
         Schema schema = Schema.of().with("net", ColumnType.decimal(9, 2)).with("weight", ColumnType.DOUBLE);
         assertThat(session.of(List.of(Row.of(schema, new BigDecimal("1.25"), 0.5)))
                         .unpivot(List.of("net", "weight"), "name", "value")
-                        .map(row -> row.get("value"))
                         .collect())
+                .extracting(row -> row.get("value"))
                 .containsExactly(1.25, 0.5);
     }
 
