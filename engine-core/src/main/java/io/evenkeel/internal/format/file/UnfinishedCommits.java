@@ -36,7 +36,8 @@ final class UnfinishedCommits {
     private boolean sawCommit;
 
     /**
-     * Lists an input so that it has all of a commit or none of it. If a job writes to one of its remote directories, or commits meanwhile, it is listed until two passes agree and the second has found no commit in progress.
+     * Lists an input so that it has all of a commit or none of it. If a job writes to one of its remote directories, or commits
+     * meanwhile, it is listed until two passes agree and the second has found no commit in progress.
      */
     static List<FilePiece> listConsistently(String input, Function<UnfinishedCommits, List<FilePiece>> listing) {
         Object previous = List.of(input);
@@ -81,7 +82,9 @@ final class UnfinishedCommits {
         if (!checked.add(directory)) {
             return;
         }
-        marks.put(directory, markOf(directory));
+        if (directory instanceof LocalPath || PathColumn.of(directory.name()).isEmpty()) {
+            marks.put(directory, markOf(directory)); // not for each remote partition, which would double the requests
+        }
         completeAbove(directory);
         if (directory instanceof LocalPath local) {
             OutputStaging.requireWhole(local.path());
