@@ -9,7 +9,6 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Structs and lists of structs are read into columns, also as {@link Row}s. */
 final class NestedRowColumnsTest {
     private static final Schema ITEM =
-            Schema.of().with("name", ColumnType.STRING).with("price", ColumnType.decimal(9, 2));
+            Schema.of().with("name", ColumnType.STRING).with("price", ColumnType.DOUBLE);
     private static final Schema ORDER = Schema.of()
             .with("id", ColumnType.INT)
             .with("gift", ColumnType.struct(ITEM))
@@ -31,7 +30,7 @@ final class NestedRowColumnsTest {
 
     private static @Nullable Row item(Random random) {
         String name = random.nextInt(4) == 0 ? null : "n" + random.nextInt(50);
-        BigDecimal price = random.nextInt(4) == 0 ? null : BigDecimal.valueOf(random.nextInt(9_999), 2);
+        Double price = random.nextInt(4) == 0 ? null : random.nextInt(9_999) / 4.0;
         return random.nextInt(4) == 0 ? null : Row.of(ITEM, name, price);
     }
 

@@ -2,7 +2,6 @@ package io.evenkeel.internal.record;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.io.Serializable;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,17 +101,10 @@ public final class RowClass implements Serializable {
         return isInferred;
     }
 
-    /** Returns whether creating a row checks decimals, at any depth, against the precision and scale of a column, and may fail. */
+    /** Returns whether creating a row checks its decimals against the precision and scale of a column, and may fail. */
     public boolean checksDecimals() {
-        return schema != null && hasDeclaredDecimals(ColumnType.struct(schema));
-    }
-
-    private static boolean hasDeclaredDecimals(ColumnType type) {
-        Stream<ColumnType> fields = type.fields().stream()
-                .flatMap(nested -> nested.columns().stream())
-                .map(Schema.Column::type);
-        return type.precision() > 0
-                || Stream.concat(type.arguments().stream(), fields).anyMatch(RowClass::hasDeclaredDecimals);
+        return schema != null
+                && properties.stream().anyMatch(property -> property.decimal().isPresent());
     }
 
     /** Returns the type of the rows as values. */

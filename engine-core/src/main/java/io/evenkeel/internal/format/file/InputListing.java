@@ -235,11 +235,9 @@ public final class InputListing {
 
     /** Returns a directory's entries, after any commit that had started to replace it is complete. */
     private List<FileStatus> wholeEntries(FilePath directory) throws IOException {
-        if (directory instanceof LocalPath local) {
-            OutputStaging.requireWhole(local.path());
-            List<FileStatus> entries = entries(directory);
-            OutputStaging.requireWhole(local.path());
-            return entries;
+        if (directory instanceof LocalPath) {
+            commits.completeAt(directory);
+            return entries(directory);
         }
         return stores.entries((StorePath) directory);
     }

@@ -29,7 +29,7 @@ final class UnfinishedCommits {
 
     private final Set<FilePath> checked = new HashSet<>();
 
-    /** The time of {@code _SUCCESS} in each directory in which a pattern or part file was looked up. Every commit renews it. */
+    /** The time of {@code _SUCCESS} in the checked directories. Every commit renews it. */
     private final Map<FilePath, Optional<Long>> marks = new HashMap<>();
 
     private boolean sawWriter;
@@ -46,7 +46,8 @@ final class UnfinishedCommits {
             try {
                 List<FilePiece> files = listing.apply(commits);
                 commits.checkMarks();
-                Object result = files.stream().map(FilePiece::path).toList();
+                Object result =
+                        files.stream().map(piece -> piece.file().stored()).toList();
                 if (!commits.sawWriter || (!commits.sawCommit && result.equals(previous))) {
                     return files;
                 }
@@ -93,15 +94,16 @@ final class UnfinishedCommits {
         }
     }
 
-    /** Discards this pass if a commit to one of the checked directories has begun since it was checked. */
+    /**
+     * Asks for another pass if a commit to a checked directory has begun since. That pass first waits for the commit, so two equal
+     * results cannot both have a part of it.
+     */
     private void checkMarks() {
         marks.forEach((directory, before) -> {
             boolean isCommitting = before.isEmpty()
                     && directory instanceof LocalPath local
                     && OutputStaging.isCommitting(local.path());
-            if (isCommitting || !before.equals(markOf(directory))) {
-                noteCommit();
-            }
+            sawWriter |= isCommitting || !before.equals(markOf(directory));
         });
     }
 

@@ -168,12 +168,13 @@ public record ScanLayout(
                     !isStoredAsItIs);
         }
 
-        /** Returns null if such rows are not split. */
+        /** Returns null if such rows are not split. Those that may be rejected are created by the reader, which knows where they are. */
         private @Nullable ScanLayout nested(RowClass rowClass) {
             int count = rowClass.properties().size();
             Schema schema = rowClass.schema().orElse(null);
             int[] components = schema != null ? null : componentsOf(rowClass).orElse(null);
-            if (count == 0 || properties + count > MAX_SPLIT_PROPERTIES || (schema == null && components == null)) {
+            boolean isSplit = schema != null ? count > 0 && !rowClass.checksDecimals() : components != null;
+            if (!isSplit || properties + count > MAX_SPLIT_PROPERTIES) {
                 return null;
             }
             properties += count;

@@ -153,6 +153,26 @@ class TableUpdateCrashTest {
     }
 
     @Test
+    void aPatternIsReadAlthoughEachListingOverlapsACommitToOtherPartitions() throws Exception {
+        String table = directory.resolve("table").toString();
+        create(table);
+        int[] passes = {0};
+        List<FilePiece> files = UnfinishedCommits.listConsistently(table, commits -> {
+            try {
+                passes[0]++;
+                commits.completeAt(FilePath.of(table));
+                Thread.sleep(20); // the times of files are coarse
+                write(JobOutput.prepare(table, update(false)), ADDED);
+                return InputListing.list(table + "/dt=1/*");
+            } catch (Exception e) {
+                throw new AssertionError(e);
+            }
+        });
+        assertThat(files).hasSize(1);
+        assertThat(passes[0]).isEqualTo(2);
+    }
+
+    @Test
     void aJobForOnePartitionCommitsAfterAKilledJobForItsTable() throws Exception {
         Path table = directory.resolve("table");
         create(table.toString());

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys whose bits, order or equality misled other engines, on two executors, in memory and spilled. */
+/**
+ * Keys whose bits, order or equality misled other engines, on two executors, in memory and spilled. The file is long because each
+ * case has a key class of its own.
+ */
 class HostileKeysTest {
 
     /** In this heap every structure of these tests spills. */
