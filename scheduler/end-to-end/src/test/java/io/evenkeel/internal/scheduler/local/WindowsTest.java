@@ -195,8 +195,8 @@ final class WindowsTest {
             return counter;
         });
         assertThat(rows.window(row -> row.number % 10, ascending((Counter row) -> row.number))
-                        .select(lag((Counter row) -> row.number), (row, previous) -> {
-                            long distance = previous == null ? 10 : row.number - previous;
+                        .select(lag((Counter row) -> row), (row, previous) -> {
+                            long distance = previous == null ? 10 : row.number - previous.number;
                             row.number = -1;
                             return distance;
                         })
