@@ -26,12 +26,23 @@ public final class SchemaRowCode {
     /** A longer chain of comparisons is slower than the schema's hash table for a name that is not a constant. */
     private static final int MAX_INDEXED_COLUMNS = 16;
 
-    private static final MethodHandle CONSTRUCTOR =
-            member(null, void.class, Schema.class, Object[].class, ColumnIndex.class);
-    private static final MethodHandle CONVERT = member("converted", Object.class, Schema.Column.class, Object.class);
+    private static final MethodHandle CONSTRUCTOR;
+    private static final MethodHandle CONVERT;
 
     private static final String CONVERTED = MethodType.methodType(Object.class, Object.class, Schema.Column.class)
             .toMethodDescriptorString();
+
+    static {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(Row.class, MethodHandles.lookup());
+            CONSTRUCTOR = lookup.findConstructor(
+                    Row.class, MethodType.methodType(void.class, Schema.class, Object[].class, ColumnIndex.class));
+            CONVERT = lookup.findStatic(
+                    Row.class, "converted", MethodType.methodType(Object.class, Schema.Column.class, Object.class));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot generate code to create rows", e);
+        }
+    }
 
     private SchemaRowCode() {}
 
@@ -82,17 +93,6 @@ public final class SchemaRowCode {
                 "invokeExact",
                 CONSTRUCTOR.type().toMethodDescriptorString(),
                 false);
-    }
-
-    /** Returns a private constructor or static method of {@link Row}. */
-    private static MethodHandle member(@Nullable String name, Class<?> result, Class<?>... parameters) {
-        try {
-            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(Row.class, MethodHandles.lookup());
-            MethodType type = MethodType.methodType(result, parameters);
-            return name == null ? lookup.findConstructor(Row.class, type) : lookup.findStatic(Row.class, name, type);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot generate code to create rows", e);
-        }
     }
 
     /** Returns whether a row takes the values of a form unchanged. */

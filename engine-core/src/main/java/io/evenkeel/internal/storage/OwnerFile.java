@@ -80,7 +80,10 @@ public final class OwnerFile implements Closeable {
         return Optional.empty();
     }
 
-    /** The file is created first and deleted last, so a process that died without it left an empty directory. */
+    /**
+     * Takes over a directory that has no owner file. The file is created first and deleted last, so a process that died without it
+     * left an empty directory, which is removed. If there are other files, a user has removed it to release them.
+     */
     private static Optional<OwnerFile> adopt(Path directory) {
         try {
             try {

@@ -7,9 +7,6 @@ import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.Vector;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.io.api.Binary;
@@ -20,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * many rows have it. Confined to one thread.
  */
 final class BinaryEncoder extends ValueEncoder {
-    private static final VarHandle BIG_ENDIAN =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int MIN_VALUES = 16;
     private static final int MAX_PENDING = 1 << 8;
 
@@ -238,24 +233,10 @@ final class BinaryEncoder extends ValueEncoder {
     private int compare(byte[] bytes, int left, int right) {
         int leftLength = length(bytes, left);
         int rightLength = length(bytes, right);
-        int common = Math.min(leftLength, rightLength);
-        if (isSigned && common > 0 && bytes[left] != bytes[right]) {
-            return bytes[left] - bytes[right];
+        if (leftLength > 0 && rightLength > 0 && bytes[left] != bytes[right]) {
+            return isSigned ? bytes[left] - bytes[right] : Byte.compareUnsigned(bytes[left], bytes[right]);
         }
-        int equal = 0;
-        for (; equal <= common - Long.BYTES; equal += Long.BYTES) {
-            long leftWord = (long) BIG_ENDIAN.get(bytes, left + equal);
-            long rightWord = (long) BIG_ENDIAN.get(bytes, right + equal);
-            if (leftWord != rightWord) {
-                return Long.compareUnsigned(leftWord, rightWord);
-            }
-        }
-        while (equal < common && bytes[left + equal] == bytes[right + equal]) {
-            equal++;
-        }
-        return equal < common
-                ? Byte.compareUnsigned(bytes[left + equal], bytes[right + equal])
-                : leftLength - rightLength;
+        return Arrays.compareUnsigned(bytes, left, left + leftLength, bytes, right, right + rightLength);
     }
 
     @Override

@@ -59,13 +59,12 @@ public final class WidenedSource implements BatchSource {
     private static BiConsumer<Batch, Batch> widening(RowType type, RowType wider) {
         boolean haveParts = type.withoutNull().kind() == RowType.Kind.PARTS
                 && wider.withoutNull().kind() == RowType.Kind.PARTS;
-        BiConsumer<Batch, Batch> recoding = (rows, into) -> into.recode(rows);
         if (isSame(type, wider)) {
             return (rows, into) -> into.append(rows);
-        } else if (type.kind() == RowType.Kind.NULLABLE) {
-            BiConsumer<Batch, Batch> ofValues = haveParts ? widening(type.withoutNull(), wider) : recoding;
+        } else if (type.kind() == RowType.Kind.NULLABLE && haveParts) {
+            BiConsumer<Batch, Batch> ofValues = widening(type.withoutNull(), wider);
             return (rows, into) -> {
-                if (haveParts && rows.column(0).isAlwaysSet()) {
+                if (rows.column(0).isAlwaysSet()) {
                     ofValues.accept(rows.part(0), into);
                 } else {
                     into.recode(rows);
@@ -78,7 +77,7 @@ public final class WidenedSource implements BatchSource {
                 ofValues.accept(rows, into.part(0));
             };
         }
-        return haveParts ? byParts(type, wider) : recoding;
+        return haveParts ? byParts(type, wider) : (rows, into) -> into.recode(rows);
     }
 
     private static BiConsumer<Batch, Batch> byParts(RowType type, RowType wider) {

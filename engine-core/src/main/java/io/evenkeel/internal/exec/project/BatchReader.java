@@ -92,7 +92,7 @@ public final class BatchReader implements Records<Object> {
         next = 0;
         total += size;
         if (total >= ColumnRows.FEWEST_ROWS) {
-            rows = viewOf(read.rowType()).forSingleUse(read);
+            rows = viewOf(read.rowType()).unshared(read);
         }
         return true;
     }

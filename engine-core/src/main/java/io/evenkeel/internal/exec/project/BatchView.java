@@ -47,12 +47,14 @@ public final class BatchView {
 
     /** Returns the rows of a batch, which are valid as long as it is. Mutable values are decoded when their column is read. */
     public ColumnRows of(Batch batch) {
-        return rows(batch, false);
-    }
-
-    /** Works like {@link #of} for a caller that creates each row only once, so that its objects need not be remembered. */
-    ColumnRows forSingleUse(Batch batch) {
-        return rows(batch, true);
+        int size = batch.size();
+        Vector[] columns = columns(batch);
+        for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
+            Vector ids = columns[column];
+            columns[column] = new Vector();
+            columns[column].defer(into -> Dictionary.decodeAll(ids, size, into));
+        }
+        return new ColumnRows(loops, columns, size, null);
     }
 
     /** Works like {@link #of}, but decodes a mutable value anew whenever its row is created. */
@@ -69,19 +71,6 @@ public final class BatchView {
         Arrays.setAll(columns, batch::column);
         adapt(batch);
         return columns;
-    }
-
-    private ColumnRows rows(Batch batch, boolean isSingleUse) {
-        int size = batch.size();
-        Vector[] columns = columns(batch);
-        for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
-            Vector ids = columns[column];
-            if (!isSingleUse || !ids.dictionary().isFlat()) { // a flat dictionary returns a new object each time
-                columns[column] = new Vector();
-                columns[column].defer(into -> Dictionary.decodeAll(ids, size, into));
-            }
-        }
-        return new ColumnRows(loops, columns, size, null);
     }
 
     /** The vectors of a frozen batch as user functions read them. Any thread may read them, or pick rows from them. */

@@ -29,7 +29,6 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     private final List<FieldValues> values;
     private final CsvQuoting quoting;
 
-    private final boolean isSimple;
     private final boolean[] specialBytes;
     private final ByteWriter line = new ByteWriter(0);
     private long rows;
@@ -44,8 +43,7 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         this.lines = lines;
         this.columns = reader.columns();
         this.fields = reader.open();
-        this.isSimple = quoting.isSimple();
-        this.properties = isSimple ? reader.properties() : List.of();
+        this.properties = quoting.isSimple() ? reader.properties() : List.of();
         this.values = properties.stream().map(FieldValues::new).toList();
         this.quoting = quoting;
 
@@ -137,7 +135,8 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         if (value == null) {
             return;
         }
-        boolean mayBePlain = isSimple && !(value instanceof String) && (!isFirstValue || value instanceof Number);
+        boolean mayBePlain =
+                quoting.isSimple() && !(value instanceof String) && (!isFirstValue || value instanceof Number);
         if (mayBePlain && WordText.append(value, line)) {
             isFirstValue = false;
             return;
