@@ -36,9 +36,7 @@ final class KryoCodec extends SerializerCodec {
     private final JavaCodec java;
     private final ClassLoader loader;
     private final CodecSettings settings;
-    /** One thread at a time borrows an instance; the queue makes the previous thread's changes visible to it. */
-    private final ConcurrentLinkedQueue<Instance> idle = new ConcurrentLinkedQueue<>();
-
+    private final InstancePool<Instance> idle = new InstancePool<>();
     private final ConcurrentLinkedQueue<Kryo> idleLegacy = new ConcurrentLinkedQueue<>();
 
     KryoCodec(CodecRegistry registry, ClassLoader loader, CodecSettings settings) {
@@ -69,7 +67,7 @@ final class KryoCodec extends SerializerCodec {
         if (output.getBuffer().length > MAX_KEPT_BUFFER_BYTES) {
             output.setBuffer(new byte[BUFFER_BYTES], -1);
         }
-        idle.add(instance);
+        idle.giveBack(instance);
     }
 
     private static void start(Output output, byte format) {
@@ -118,7 +116,7 @@ final class KryoCodec extends SerializerCodec {
         }
         Instance instance = take();
         Object value = read(instance.kryo(), new Input(bytes, offset + HEADER_BYTES, length - HEADER_BYTES));
-        idle.add(instance);
+        idle.giveBack(instance);
         return value;
     }
 
@@ -155,7 +153,7 @@ final class KryoCodec extends SerializerCodec {
     }
 
     private Instance take() {
-        Instance instance = idle.poll();
+        Instance instance = idle.take();
         return instance == null
                 ? new Instance(EngineKryo.create(loader, settings), new Output(BUFFER_BYTES, -1))
                 : instance;
