@@ -47,6 +47,7 @@ import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.plan.UnionPartitions;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.CustomAccumulator;
@@ -496,7 +497,7 @@ public final class EngineSession implements AutoCloseable {
         }
         int most = 2 * runner.slots();
         for (PlanNode input : inputs) {
-            most = Math.max(most, input.partitions());
+            most = Math.max(most, UnionPartitions.counted(input));
         }
         return most;
     }
