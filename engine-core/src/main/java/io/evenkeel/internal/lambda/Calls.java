@@ -169,7 +169,9 @@ final class Calls {
      * but reaches the captured values only through its body.
      */
     private Value closure(LambdaTarget target, Class<?> type, String method, List<Value> operands) {
-        findings.unknown("creates a lambda", List.of(), type);
+        if (findings.path != null || !operands.stream().allMatch(Calls::isShareable)) {
+            findings.unknown("creates a lambda", List.of(), type);
+        }
         List<Value> captured = new ArrayList<>();
         for (Value operand : operands) {
             Class<?> declared = target.operand(captured.size());
@@ -182,6 +184,11 @@ final class Calls {
             findings.consume(lambda(target, captured, unknown));
         }
         return new Closure(type, method, target, captured);
+    }
+
+    /** Returns whether a lambda that captures a value has no state of its own that its calls could change. */
+    private static boolean isShareable(Value value) {
+        return value instanceof Value.Input || JdkCalls.isImmutable(value.type());
     }
 
     /** Returns the object that a constructor builds at an allocation site. */
@@ -228,7 +235,8 @@ final class Calls {
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {
-            return jdk.call(target, arguments);
+            Value ofOptional = findings.path == null ? OptionalCalls.call(this, target, arguments) : null;
+            return ofOptional != null ? ofOptional : jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
             return EngineFunctions.onRow(target, arguments, findings, values);
         } else if (EngineFunctions.isDeepCopy(target)) {
