@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.Operator;
@@ -59,7 +60,9 @@ public final class DecimalLineage {
         } else if (node instanceof ExchangeNode exchange) {
             return pair(
                     applied(exchange.key(), inputs.get(0)),
-                    exchange.combiner().isPresent() ? DecimalTypes.NONE : applied(exchange.value(), inputs.get(0)));
+                    exchange.combiner().map(Combiner::selectsValue).orElse(true)
+                            ? applied(exchange.value(), inputs.get(0))
+                            : DecimalTypes.NONE);
         } else if (node instanceof ReduceNode reduce) {
             return reduced(reduce.operator(), inputs);
         } else if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace reduce) {
@@ -96,7 +99,9 @@ public final class DecimalLineage {
                     : first;
         } else if (operator instanceof ReduceOperator.Window) {
             return pair(keys, pair(first.part(VALUE), DecimalTypes.NONE));
-        } else if (operator instanceof ReduceOperator.Pairs) {
+        } else if (operator instanceof ReduceOperator.Pairs
+                || (operator instanceof ReduceOperator.Aggregate aggregate
+                        && aggregate.combiner().selectsValue())) {
             return first;
         }
         return operator.traits().emitsKeys() ? pair(keys, DecimalTypes.NONE) : DecimalTypes.NONE;

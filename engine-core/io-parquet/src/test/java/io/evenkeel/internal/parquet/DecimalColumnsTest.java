@@ -85,6 +85,8 @@ class DecimalColumnsTest {
                         Amount.class))
                 .containsExactly("DECIMAL(12,2)");
         assertThat(written(read(Mutable.class).coalesce(1), Mutable.class)).containsExactly("DECIMAL(12,2)");
+        assertThat(written(sales.keyBy(Sale::id).latestByKey(Sale::amount).values(), Sale.class))
+                .containsExactly("DECIMAL(12,2)", "DECIMAL(5,4)");
         Dataset<Taxed> joined = sales.keyBy(Sale::id)
                 .join(sales.keyBy(Sale::id).mapValues(Sale::amount))
                 .values()

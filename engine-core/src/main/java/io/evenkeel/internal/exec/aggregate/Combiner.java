@@ -40,6 +40,11 @@ public sealed interface Combiner<V, C> extends Serializable
         return false;
     }
 
+    /** Returns whether a state is one of the values of its key, unchanged. */
+    default boolean selectsValue() {
+        return false;
+    }
+
     /** Returns whether the result is known to be the same for every order of the values, without differences in rounding. */
     default boolean isExactlyCommutative() {
         return false;

@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SameValue;
 
 /**
  * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
@@ -58,6 +59,11 @@ public record ObjectCombiner<V, C>(
     @Override
     public boolean keepsFirstValue() {
         return add instanceof Selection.First;
+    }
+
+    @Override
+    public boolean selectsValue() {
+        return create instanceof SameValue && Selection.of(this).isPresent();
     }
 
     @Override
