@@ -46,7 +46,9 @@ final class BeanCodecs {
     }
 
     private static Codec<Object> ofValues(CodecRegistry registry, Class<?> type) {
-        return BeanShapes.isImmutable(type) ? registry.forClass(type) : build(registry, type);
+        return BeanShapes.isImmutable(type) || BeanShapes.isMutableValue(type)
+                ? registry.forField(type)
+                : build(registry, type);
     }
 
     /** Returns whether a mutable class occurs twice below a bean, or in a list. */
@@ -80,14 +82,13 @@ final class BeanCodecs {
             for (RecordCodec.Part part : bean.parts()) {
                 if (part.chosen()
                         && part.codec() instanceof NullableCodec nullable
-                        && !(nullable.ofValues() instanceof LeafCodec<?>)
                         && !isTree(nullable.ofValues(), part.component().valueOf(value), visited)) {
                     return false;
                 }
             }
             return visited.add(value);
         }
-        return true;
+        return value == null || !BeanShapes.isMutableValue(value.getClass()) || visited.add(value);
     }
 
     /** A set by identity. It searches its first objects linearly, because computing an identity hash code is slow. */

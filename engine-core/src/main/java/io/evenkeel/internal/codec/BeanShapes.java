@@ -14,13 +14,14 @@ import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Describes a bean as if it were a record: its fields are the components, and its constructor creates an instance as Kryo
  * does and then assigns them. A class qualifies only if that copies it as Kryo would, unless one instance refers to an object twice. Its
- * fields must hold immutable values, other beans or lists of these, it must not contain itself, and it must not customise its
+ * fields must hold single values, other beans or lists of these, it must not contain itself, and it must not customise its
  * serialisation. Stateless.
  */
 final class BeanShapes {
@@ -60,7 +61,7 @@ final class BeanShapes {
 
     private static boolean isSupported(Field field, int depth) {
         Class<?> type = elementOf(field).orElse(field.getType());
-        return (isImmutable(type) || isBean(type, depth + 1))
+        return (isImmutable(type) || isMutableValue(type) || isBean(type, depth + 1))
                 && Arrays.stream(field.getAnnotations())
                         .noneMatch(annotation ->
                                 annotation.annotationType().getName().startsWith("com.esotericsoftware."));
@@ -81,6 +82,13 @@ final class BeanShapes {
                 || (RecordShape.isPlain(type)
                         && !ClassTraits.customizesSerialization(type)
                         && RecordShape.of(type).components().stream().allMatch(part -> isValue(part.type())));
+    }
+
+    /** Returns whether a type is a legacy date or an array of primitives, which refer to no other object. */
+    static boolean isMutableValue(Class<?> type) {
+        return type.isArray()
+                ? type.getComponentType().isPrimitive()
+                : Date.class.isAssignableFrom(type) && SessionCodecs.ALL.containsKey(type);
     }
 
     private static boolean isValue(Class<?> type) {

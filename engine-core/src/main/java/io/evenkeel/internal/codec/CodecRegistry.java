@@ -43,7 +43,8 @@ public final class CodecRegistry {
     /** Each combination of these components that have had a value is a codec with generated code of its own. */
     private static final int MAX_UNDECIDED_PARTS = 3;
 
-    private static final Map<Class<?>, Codec<Object>> IMMUTABLES = leafCodecs()
+    private static final Map<Class<?>, Codec<Object>> IMMUTABLES = Stream.concat(
+                    leafCodecs(), SessionCodecs.ALL.values().stream())
             .filter(leaf -> ConstantClasses.isValue(leaf.type()) && leaf.canonical())
             .collect(Collectors.toUnmodifiableMap(LeafCodec::type, CodecRegistry::untyped));
 
@@ -61,7 +62,7 @@ public final class CodecRegistry {
     /** Two threads may create the codec of the same class; the results are equal, so either can be used. */
     private final ConcurrentHashMap<Class<?>, Codec<Object>> byClass = new ConcurrentHashMap<>();
 
-    private final ConcurrentHashMap<Class<?>, Codec<Object>> beans = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Class<?>, Codec<Object>> ofSession = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Codec<Object>> byDescriptor = new ConcurrentHashMap<>();
 
     /**
@@ -98,6 +99,7 @@ public final class CodecRegistry {
         fallback = settings.serializer() == CodecSettings.Serializer.KRYO ? kryo : java;
         numbers = new CodecNumbers(codecs);
         codecs.forEach(codec -> byDescriptor.put(codec.descriptor(), codec));
+        SessionCodecs.ALL.values().forEach(codec -> byDescriptor.put(codec.descriptor(), untyped(codec)));
         byDescriptor.put(NoneCodec.DESCRIPTOR, none);
         byDescriptor.put(TaggedCodec.DESCRIPTOR, tagged);
         byClass.putAll(leaves);
@@ -136,7 +138,7 @@ public final class CodecRegistry {
         return (Codec<Object>) codec;
     }
 
-    /** Returns the built-in codec of an immutable class whose equal values have equal bytes. It needs no registry. */
+    /** Returns the built-in codec of an immutable class whose equal values have equal bytes. It needs no registry, and may be valid within a session only. */
     public static Optional<Codec<Object>> forImmutable(Class<?> type) {
         return Optional.ofNullable(IMMUTABLES.get(type));
     }
@@ -153,8 +155,8 @@ public final class CodecRegistry {
         Codec<Object> codec = forInstance(value);
         if (isForBatches && codec == fallback) {
             // A bean's codec rejects it if a field holds a subclass, such as one of BigDecimal.
-            Codec<Object> ofBean = beans.computeIfAbsent(value.getClass(), this::forBean);
-            return ofBean.accepts(value) ? ofBean : fallback;
+            Codec<Object> inColumns = ofSession.computeIfAbsent(value.getClass(), this::forSession);
+            return inColumns.accepts(value) ? inColumns : fallback;
         }
         return codec instanceof RecordCodec ofRecord
                 ? narrowed(
@@ -166,12 +168,18 @@ public final class CodecRegistry {
                 : codec;
     }
 
-    /** Returns the codec that writes the fields of a bean, or the fallback for another class. */
-    private Codec<Object> forBean(Class<?> type) {
+    /** Returns the codec that writes a time or the fields of a bean, or the fallback for another class. */
+    private Codec<Object> forSession(Class<?> type) {
         boolean isSplit = settings.serializer() == CodecSettings.Serializer.KRYO
                 && !settings.kryoRegistrationRequired()
                 && BeanShapes.isBean(type);
-        return isSplit ? BeanCodecs.of(this, type) : fallback;
+        return isSplit ? BeanCodecs.of(this, type) : forField(type);
+    }
+
+    /** Works like {@link #forClass}, but prefers a codec that is valid within a session only. */
+    Codec<Object> forField(Class<?> type) {
+        LeafCodec<?> ofTimes = SessionCodecs.ALL.get(type);
+        return ofTimes != null ? untyped(ofTimes) : forClass(type);
     }
 
     /** Returns the number of components, also of declared records within, whose class a value does not reveal. */
@@ -183,7 +191,7 @@ public final class CodecRegistry {
             RecordCodec nested = RecordCodec.declaredRecord(part);
             if (nested != null) {
                 count += undecidedParts(nested, component);
-            } else if (component == null && part.component().type() != BigDecimal.class) {
+            } else if (component == null && !isDecidedByClass(part.component().type(), true)) {
                 count++;
             }
         }
@@ -209,7 +217,7 @@ public final class CodecRegistry {
             } else if (depth <= 0) {
                 key.add(tagged);
             } else if (component == null) {
-                key.add(forNull(part.component().type(), defers));
+                key.add(forNull(part.component().type(), isForBatches, defers));
             } else {
                 key.add(chosenFor(component, below, isForBatches));
             }
@@ -220,14 +228,20 @@ public final class CodecRegistry {
     }
 
     /**
-     * Returns the codec of a null component. Decimals are rarely subclassed. A batch widens when the component gets
-     * its first value. The tagged codec would make keys be compared as objects, and pruned rows count as mutable.
+     * Returns the codec of a null component. A batch widens when the component gets its first value. The tagged codec would make
+     * keys be compared as objects, and pruned rows count as mutable.
      */
-    private Codec<Object> forNull(Class<?> declared, boolean defers) {
-        if (declared == BigDecimal.class && !isForFiles) {
-            return forClass(declared);
+    private Codec<Object> forNull(Class<?> declared, boolean isForBatches, boolean defers) {
+        if (isDecidedByClass(declared, isForBatches) && !isForFiles) {
+            return forField(declared);
         }
         return defers ? none : tagged;
+    }
+
+    /** Returns whether the declared class of an open component suffices to choose its codec. Decimals are rarely subclassed. */
+    private static boolean isDecidedByClass(Class<?> declared, boolean isForBatches) {
+        return declared == BigDecimal.class
+                || (isForBatches && SessionCodecs.ALL.containsKey(declared) && isFinal(declared));
     }
 
     private Codec<Object> narrowed(RecordCodec codec, List<Codec<Object>> ofParts) {
@@ -349,7 +363,7 @@ public final class CodecRegistry {
         }
         if (descriptor.startsWith(BeanCodecs.PREFIX)) {
             Codec<Object> codec =
-                    beans.computeIfAbsent(find(descriptor.substring(BeanCodecs.PREFIX.length())), this::forBean);
+                    ofSession.computeIfAbsent(find(descriptor.substring(BeanCodecs.PREFIX.length())), this::forSession);
             if (codec != fallback) {
                 return codec;
             }

@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.Year;
 import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,9 +44,12 @@ public final class ConstantClasses {
             LocalDate.class,
             LocalDateTime.class,
             LocalTime.class,
+            MonthDay.class,
+            OffsetDateTime.class,
             Period.class,
             Year.class,
-            YearMonth.class);
+            YearMonth.class,
+            ZonedDateTime.class);
 
     private static final Set<Class<?>> HOLDERS = Set.of(
             List.of().getClass(),

@@ -6,16 +6,36 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The implementations of {@link LogicalType}. */
 final class LogicalTypes {
 
-    static final List<LogicalType> BUILT_IN =
-            List.of(new OfDate(), new OfDateTime(), new OfInstant(), new OfDuration(), new OfUuid(), new OfDecimal());
+    static final LogicalType OFFSET_DATE_TIME = new OfOffsetDateTime();
+
+    /** The types that {@link SessionCodecs} encode. The order of their words is that of their values. */
+    static final List<LogicalType> WITHOUT_STORED_ENCODING =
+            List.of(new OfYear(), new OfYearMonth(), new OfMonthDay(), new OfTime(), OFFSET_DATE_TIME);
+
+    static final List<LogicalType> BUILT_IN = Stream.concat(
+                    Stream.of(
+                            new OfDate(),
+                            new OfDateTime(),
+                            new OfInstant(),
+                            new OfDuration(),
+                            new OfUuid(),
+                            new OfDecimal()),
+                    WITHOUT_STORED_ENCODING.stream())
+            .toList();
 
     private LogicalTypes() {}
 
@@ -125,6 +145,106 @@ final class LogicalTypes {
         @Override
         public Object make(long first, long second) {
             return Duration.ofSeconds(first, second);
+        }
+    }
+
+    /** The year. */
+    private static final class OfYear extends LogicalType {
+        OfYear() {
+            super(Year.class, int.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((Year) value).getValue();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return Year.of(Math.toIntExact(first));
+        }
+    }
+
+    /** The month since January of the year 0. */
+    private static final class OfYearMonth extends LogicalType {
+        OfYearMonth() {
+            super(YearMonth.class, long.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            YearMonth month = (YearMonth) value;
+            return 12L * month.getYear() + month.getMonthValue() - 1;
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return YearMonth.of(Math.toIntExact(Math.floorDiv(first, 12)), Math.floorMod(first, 12) + 1);
+        }
+    }
+
+    /** The days since January 1 in a leap year. */
+    private static final class OfMonthDay extends LogicalType {
+        private static final int LEAP_YEAR = 2000;
+
+        OfMonthDay() {
+            super(MonthDay.class, int.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((MonthDay) value).atYear(LEAP_YEAR).getDayOfYear() - 1;
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return MonthDay.from(LocalDate.ofYearDay(LEAP_YEAR, Math.toIntExact(first + 1)));
+        }
+    }
+
+    /** The nanosecond of the day. */
+    private static final class OfTime extends LogicalType {
+        OfTime() {
+            super(LocalTime.class, long.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((LocalTime) value).toNanoOfDay();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return LocalTime.ofNanoOfDay(first);
+        }
+    }
+
+    /** The second since 1970-01-01T00:00Z, and the nanosecond of that second followed by the offset. */
+    private static final class OfOffsetDateTime extends LogicalType {
+        private static final int OFFSET_BITS = 17;
+        private static final int MIN_OFFSET = ZoneOffset.MIN.getTotalSeconds();
+
+        OfOffsetDateTime() {
+            super(OffsetDateTime.class, long.class, long.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((OffsetDateTime) value).toEpochSecond();
+        }
+
+        @Override
+        public long second(Object value) {
+            OffsetDateTime time = (OffsetDateTime) value;
+            return ((long) time.getNano() << OFFSET_BITS) | (time.getOffset().getTotalSeconds() - MIN_OFFSET);
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            int seconds = (int) (second & ((1 << OFFSET_BITS) - 1)) + MIN_OFFSET;
+            ZoneOffset offset = seconds == 0 ? ZoneOffset.UTC : ZoneOffset.ofTotalSeconds(seconds);
+            return LocalDateTime.ofEpochSecond(first, (int) (second >> OFFSET_BITS), offset)
+                    .atOffset(offset);
         }
     }
 

@@ -4,8 +4,6 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.record.Pair;
 import java.lang.invoke.MethodType;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -63,6 +61,6 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
 
     /** Returns whether a class is one of the JDK's strings, numbers, dates and other single values. */
     public static boolean isScalar(Class<?> type) {
-        return ConstantClasses.isValue(type) || type == OffsetDateTime.class || type == ZonedDateTime.class;
+        return ConstantClasses.isValue(type);
     }
 }

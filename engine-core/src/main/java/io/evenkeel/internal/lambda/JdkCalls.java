@@ -14,10 +14,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,14 +42,8 @@ final class JdkCalls {
     private interface ImmutableCollection {}
 
     /** Immutable classes beyond {@link ConstantClasses}. */
-    private static final Set<Class<?>> IMMUTABLE = Set.of(
-            ZonedDateTime.class,
-            OffsetDateTime.class,
-            ZoneId.class,
-            ZoneOffset.class,
-            DateTimeFormatter.class,
-            MathContext.class,
-            Pattern.class);
+    private static final Set<Class<?>> IMMUTABLE =
+            Set.of(ZoneId.class, ZoneOffset.class, DateTimeFormatter.class, MathContext.class, Pattern.class);
 
     /** Those of them whose hash code is, or includes, an identity hash code. */
     private static final Set<Class<?>> HASHED_BY_IDENTITY =

@@ -486,13 +486,15 @@ public final class Dictionary {
 
     /** Returns a new object for an encoded entry, or null for id 0. */
     public @Nullable Object decode(int id) {
-        return id == 0 ? null : decode(id, new ByteReader());
+        return id == 0 ? null : isText ? decodeString(id) : decode(id, new ByteReader());
     }
 
     private @Nullable Object decode(int id, ByteReader in) {
-        return isText
-                ? Utf8Strings.decode(bytes, offsets[id], offsets[id + 1])
-                : Objects.requireNonNull(codec).read(open(id, in));
+        return isText ? decodeString(id) : Objects.requireNonNull(codec).read(open(id, in));
+    }
+
+    private String decodeString(int id) {
+        return Utf8Strings.decode(bytes, offsets[id], offsets[id + 1]);
     }
 
     /** Fills a vector with a new, unencoded object for each of the first rows of a vector of encoded entries. */

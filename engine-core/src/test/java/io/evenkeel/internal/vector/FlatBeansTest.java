@@ -15,8 +15,12 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -69,6 +73,13 @@ final class FlatBeansTest {
         final List<String> names = new ArrayList<>();
         List<Order> orders;
         Order first;
+    }
+
+    static final class Dated {
+        Timestamp created;
+        Timestamp updated;
+        ZonedDateTime due;
+        byte[] checksum;
     }
 
     static final class Chain {
@@ -145,6 +156,23 @@ final class FlatBeansTest {
 
         assertThat(builder.rowType().isBean()).isTrue();
         assertThat(table.size()).isEqualTo(50);
+    }
+
+    @Test
+    void legacyDatesAndArraysNeedNoKryoUnlessOneOccursTwice() {
+        Dated dated = new Dated();
+        dated.created = Timestamp.from(Instant.ofEpochSecond(-1, 999_999_999));
+        dated.due = Instant.EPOCH.atZone(ZoneId.of("Asia/Tokyo"));
+        dated.checksum = new byte[] {1};
+        BatchBuilder builder = BatchBuilder.ofValues(codecs);
+        builder.add(dated);
+        assertThat(builder.rowType().isBean()).isTrue();
+        assertThat(builder.build().value(0)).usingRecursiveComparison().isEqualTo(dated);
+
+        dated.updated = dated.created;
+        builder.add(dated);
+        Dated copy = (Dated) builder.build().value(1);
+        assertThat(copy.updated).isSameAs(copy.created).isEqualTo(dated.created);
     }
 
     @Test

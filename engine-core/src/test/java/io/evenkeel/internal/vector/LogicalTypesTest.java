@@ -23,6 +23,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,6 +58,8 @@ final class LogicalTypesTest {
             UUID id,
             Colour colour,
             BigDecimal amount) {}
+
+    record Times(Year year, YearMonth month, MonthDay day, LocalTime time, OffsetDateTime withOffset) {}
 
     private final CodecRegistry codecs =
             new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()));
@@ -110,6 +116,27 @@ final class LogicalTypesTest {
         Batch batch = new Batch(RowType.of(codecs.forValue(rows(1).get(0))));
 
         assertThat(IntStream.range(0, batch.columns()).filter(batch::isEncoded)).containsExactly(batch.columns() - 1);
+    }
+
+    @Test
+    void timesWithoutAStoredEncodingAreWordsOnlyWithinASession() {
+        List<Object> rows = List.of(
+                new Times(null, null, null, null, null),
+                new Times(
+                        Year.of(Year.MIN_VALUE),
+                        YearMonth.of(Year.MIN_VALUE, 1),
+                        MonthDay.of(2, 29),
+                        LocalTime.MIN,
+                        OffsetDateTime.MIN),
+                new Times(Year.of(-1), YearMonth.of(-1, 12), MonthDay.of(12, 31), LocalTime.MAX, OffsetDateTime.MAX));
+        BatchBuilder builder = BatchBuilder.ofKeys(codecs);
+        rows.forEach(builder::add);
+        Batch batch = builder.build();
+        assertHolds(batch, rows);
+        assertThat(IntStream.range(0, batch.columns())).noneMatch(batch::isEncoded);
+        assertThat(rows)
+                .noneMatch(
+                        row -> codecs.forFiles().widened(null, row).descriptor().contains("session"));
     }
 
     @Test

@@ -82,7 +82,7 @@ record StoredScalar(
                                 PrimitiveTypeName.INT64,
                                 LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS),
                                 value -> wholeMicros(((LocalTime) value).toNanoOfDay()),
-                                (first, second) -> UNCONVERTED);
+                                (nanos, unused) -> micros(0, nanos));
             case LOCAL_DATE_TIME ->
                 numbers(
                         PrimitiveTypeName.INT64,

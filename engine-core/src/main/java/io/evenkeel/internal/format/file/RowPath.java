@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.file;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
@@ -11,7 +12,6 @@ import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.temporal.TemporalAccessor;
 import java.util.HashMap;
 import java.util.List;
@@ -61,10 +61,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
     }
 
     private String knownDirectory(int column, @Nullable Object value) {
-        if (!(value instanceof String
-                || value instanceof Integer
-                || value instanceof Long
-                || value instanceof LocalDate)) {
+        if (value != null && !(value instanceof Enum<?> || ConstantClasses.isValue(value.getClass()))) {
             return directory(columns.get(column), value);
         }
         if (directories == null) {
