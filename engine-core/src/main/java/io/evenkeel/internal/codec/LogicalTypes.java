@@ -193,7 +193,7 @@ final class LogicalTypes {
 
         @Override
         public long first(Object value) {
-            return ((MonthDay) value).atYear(LEAP_YEAR).getDayOfYear() - 1;
+            return ((MonthDay) value).atYear(LEAP_YEAR).getDayOfYear() - 1L;
         }
 
         @Override
