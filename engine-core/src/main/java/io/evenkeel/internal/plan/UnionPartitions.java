@@ -15,14 +15,15 @@ import java.util.Set;
 public final class UnionPartitions {
     private UnionPartitions() {}
 
-    /** Returns the number of partitions without those inputs; at least 1. */
+    /** Returns the number of partitions without those inputs, but at least that of the largest input. */
     public static int counted(PlanNode node) {
         List<PlanNode> origins = origins(node);
         Set<PlanNode> earlier = origins.size() == 1 ? Set.of() : ancestors(origins);
-        return origins.stream()
+        int sum = origins.stream()
                 .filter(origin -> !(origin instanceof ReduceNode && earlier.contains(origin)))
                 .mapToInt(PlanNode::partitions)
                 .sum();
+        return origins.stream().mapToInt(PlanNode::partitions).reduce(sum, Math::max);
     }
 
     /** Returns the nodes whose partitions, in turn, are those of a node. There are no more of them than it has partitions. */

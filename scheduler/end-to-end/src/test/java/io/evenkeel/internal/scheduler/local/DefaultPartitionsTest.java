@@ -28,6 +28,12 @@ class DefaultPartitionsTest {
     }
 
     @Test
+    void aSmallDerivedInputDoesNotLowerThePartitions() {
+        Dataset<Long> large = session.range(0, 100).distinct().withPartitions(200);
+        assertThat(large.union(large.limit(1)).distinct().numPartitions()).isEqualTo(200);
+    }
+
+    @Test
     void independentInputsAreAdded() {
         Dataset<Long> some = session.range(0, 100).distinct();
         Dataset<Long> others = session.range(50, 150).distinct();
