@@ -35,7 +35,7 @@ public record ApplicationSettings(String name, JobMaster master, int defaultPara
                     1 << 20,
                     "Number of partitions of a shuffle for which the program sets none. 0 means the largest"
                             + " partition count of its inputs, and at least twice the number of task slots."
-                            + " In a union, a shuffled dataset from which a further shuffle computes another input does not count, so loops keep their partitions.")
+                            + " A union counts as the sum of its independent inputs, and at least as its largest one.")
             .withAliases(
                     Alias.of("spark.default.parallelism"),
                     Alias.of("spark.sql.shuffle.partitions").givingWay());

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.plan;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -9,8 +8,8 @@ import java.util.Set;
 
 /**
  * Counts the partitions that a shuffle of a node should have. A loop that adds rows to a dataset and shuffles the union, as in
- * {@code labels.union(messagesOf(labels)).reduceByKey(...)}, would double them in each round. So a shuffled input of a union does not
- * count if another input is computed from it by a further shuffle. Stateless.
+ * {@code labels.union(messagesOf(labels)).reduceByKey(...)}, would double them in each round. So the inputs of a union count their
+ * common partitions once, and an input does not count if another one is computed from it. Stateless.
  */
 public final class UnionPartitions {
     private UnionPartitions() {}
@@ -20,34 +19,26 @@ public final class UnionPartitions {
         List<PlanNode> origins = origins(node);
         Set<PlanNode> earlier = origins.size() == 1 ? Set.of() : ancestors(origins);
         int sum = origins.stream()
-                .filter(origin -> !(origin instanceof ReduceNode && earlier.contains(origin)))
+                .filter(origin -> !earlier.contains(origin))
                 .mapToInt(PlanNode::partitions)
                 .sum();
         return origins.stream().mapToInt(PlanNode::partitions).reduce(sum, Math::max);
     }
 
-    /** Returns the nodes whose partitions, in turn, are those of a node. There are no more of them than it has partitions. */
+    /** Returns the distinct nodes whose partitions a node passes on. */
     private static List<PlanNode> origins(PlanNode node) {
-        List<PlanNode> origins = new ArrayList<>();
-        Deque<PlanNode> open = new ArrayDeque<>(List.of(node));
-        while (!open.isEmpty()) {
-            PlanNode next = open.pop();
-            if (next instanceof UnionNode || next instanceof PipeNode || next instanceof CacheNode) {
-                next.inputs().forEach(open::push);
-            } else {
-                origins.add(next);
-            }
-        }
-        return origins;
+        return PlanOrder.of(node, next -> passesPartitions(next) ? next.inputs() : List.of()).stream()
+                .filter(next -> !passesPartitions(next))
+                .toList();
     }
 
-    /** Returns the ancestors of some nodes, back to the oldest shuffle among these nodes. Inputs have lower ids than their users. */
+    private static boolean passesPartitions(PlanNode node) {
+        return node instanceof UnionNode || node instanceof PipeNode || node instanceof CacheNode;
+    }
+
+    /** Returns the ancestors of some nodes, back to the oldest of these. Inputs have lower ids than their users. */
     private static Set<PlanNode> ancestors(List<PlanNode> nodes) {
-        int oldest = nodes.stream()
-                .filter(node -> node instanceof ReduceNode)
-                .mapToInt(node -> node.id().value())
-                .min()
-                .orElse(Integer.MAX_VALUE);
+        int oldest = nodes.stream().mapToInt(node -> node.id().value()).min().orElse(Integer.MAX_VALUE);
         Set<PlanNode> found = new HashSet<>();
         Deque<PlanNode> open = new ArrayDeque<>(nodes);
         while (!open.isEmpty()) {

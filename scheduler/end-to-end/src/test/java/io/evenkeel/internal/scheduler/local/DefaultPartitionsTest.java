@@ -6,6 +6,8 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The number of partitions of a shuffle that follows a union. */
 class DefaultPartitionsTest {
@@ -27,6 +29,18 @@ class DefaultPartitionsTest {
         assertThat(reached.count()).isEqualTo(41);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopWithoutAFurtherShuffleKeepsItsPartitions(boolean checkpoints) {
+        Dataset<Long> reached = session.range(0, 1).distinct();
+        for (int round = 0; round < 12; round++) {
+            reached = reached.union(reached.map(node -> node + 1)).distinct();
+            reached = checkpoints ? reached.localCheckpoint() : reached;
+            assertThat(reached.numPartitions()).isEqualTo(4);
+        }
+        assertThat(reached.count()).isEqualTo(13);
+    }
+
     @Test
     void aSmallDerivedInputDoesNotLowerThePartitions() {
         Dataset<Long> large = session.range(0, 100).distinct().withPartitions(200);
@@ -38,7 +52,5 @@ class DefaultPartitionsTest {
         Dataset<Long> some = session.range(0, 100).distinct();
         Dataset<Long> others = session.range(50, 150).distinct();
         assertThat(some.union(others).distinct().numPartitions()).isEqualTo(8);
-        assertThat(some.union(some.map(number -> -number)).distinct().numPartitions())
-                .isEqualTo(8);
     }
 }
