@@ -223,6 +223,11 @@ final class NestedScansTest {
                         .reduceByKey(Long::sum)
                         .explain())
                 .doesNotContain("Row by row");
+        var joined = beans.keyBy(VisitBean::getId).join(beans.keyBy(VisitBean::getId));
+        assertThat(joined.map(pair -> pair.value().right().getId()).explain()).doesNotContain("Row by row");
+        assertThat(joined.filter(pair -> pair.value().right().getId() > Math.random())
+                        .explain())
+                .contains("since it calls Math.random");
         assertThat(beans.filter(bean -> bean.getId() > Math.random()).explain())
                 .contains("the predicate is called for every row, since it calls Math.random")
                 .doesNotContain("the source");

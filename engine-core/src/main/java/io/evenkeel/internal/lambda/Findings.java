@@ -191,7 +191,7 @@ final class Findings {
     /** Returns whether a value is a part of the input that is known to be a {@linkplain InputShape#isBean bean}. */
     boolean isBean(Value value) {
         InputShape shape = value instanceof Input input ? shapeOf(input) : null;
-        return shape != null && shape.isBean() && shape.valueType() == value.type();
+        return shape != null && shape.isBean(value.type());
     }
 
     @Nullable

@@ -19,6 +19,11 @@ public interface InputShape extends ClassScopedCache.Key {
         return false;
     }
 
+    /** Returns whether the values are such beans where a function treats them as this class. */
+    default boolean isBean(Class<?> type) {
+        return isBean() && valueType() == type;
+    }
+
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);

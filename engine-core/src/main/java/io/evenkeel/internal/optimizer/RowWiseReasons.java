@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
@@ -25,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the operators of a plan at which processing in column batches ends, and why. Stateless. */
@@ -36,13 +39,53 @@ final class RowWiseReasons {
     static List<String> of(List<PlanNode> nodes) {
         List<String> lines = new ArrayList<>();
         Map<PlanNode, RowForm> forms = new HashMap<>();
+        BeansInColumns beans = BeansInColumns.of(nodes);
+        Function<PlanNode, @Nullable InputShape> shapes = node ->
+                forms.containsKey(node) ? forms.get(node) : beans.classes().isEmpty() ? null : beans;
         for (PlanNode node : nodes) {
-            reason(node, forms).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
+            reason(node, shapes).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
             formOf(node, forms)
                     .filter(form -> form.beans().findAny().isPresent())
                     .ifPresent(form -> forms.put(node, form));
         }
         return lines;
+    }
+
+    /** Rows of unknown layout, as after a shuffle, in which the beans that the plan scans are still in columns. */
+    private record BeansInColumns(List<Class<?>> classes) implements InputShape {
+        static BeansInColumns of(List<PlanNode> nodes) {
+            return new BeansInColumns(nodes.stream()
+                    .flatMap(node -> formOf(node, Map.of()).stream())
+                    .flatMap(RowForm::beans)
+                    .<Class<?>>map(RowForm::valueType)
+                    .distinct()
+                    .toList());
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return Object.class;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
+
+        @Override
+        public boolean isBean(Class<?> type) {
+            return classes.contains(type);
+        }
+
+        @Override
+        public InputShape part(String accessor) {
+            return this;
+        }
+
+        @Override
+        public List<?> keyParts() {
+            return classes;
+        }
     }
 
     /** Returns the form of a node's rows if it follows from a scan. The getters of a bean can be analysed only with it. */
@@ -62,24 +105,26 @@ final class RowWiseReasons {
         return Optional.empty();
     }
 
-    private static Optional<String> reason(PlanNode node, Map<PlanNode, RowForm> forms) {
+    private static Optional<String> reason(PlanNode node, Function<PlanNode, @Nullable InputShape> shapes) {
         if (node instanceof SourceNode source) {
             return reason(source.source());
         } else if (node instanceof ExchangeNode exchange) {
             return reason(
                     new KeyedSide(exchange.key(), exchange.value()),
-                    forms.get(node.inputs().get(0)));
+                    shapes.apply(node.inputs().get(0)));
         } else if (node instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
-            return reduce.sides().stream()
-                    .flatMap(side -> reason(side, null).stream())
+            return IntStream.range(0, reduce.sides().size())
+                    .mapToObj(side -> reason(
+                            reduce.sides().get(side), shapes.apply(node.inputs().get(side))))
+                    .flatMap(Optional::stream)
                     .findFirst();
         } else if (node instanceof PipeNode pipe) {
-            return reason(pipe.operator(), forms.get(node.inputs().get(0)));
+            return reason(pipe.operator(), shapes.apply(node.inputs().get(0)));
         }
         return Optional.empty();
     }
 
-    private static Optional<String> reason(KeyedSide side, @Nullable RowForm rows) {
+    private static Optional<String> reason(KeyedSide side, @Nullable InputShape rows) {
         return reason("key function", side.key(), rows).or(() -> reason("value function", side.value(), rows));
     }
 
@@ -97,7 +142,7 @@ final class RowWiseReasons {
                                 + " is not a bean whose fields can be split into columns");
     }
 
-    private static Optional<String> reason(Operator<?, ?> operator, @Nullable RowForm rows) {
+    private static Optional<String> reason(Operator<?, ?> operator, @Nullable InputShape rows) {
         if (operator instanceof MapOperator<?, ?> map) {
             return reason("function", map.function(), rows);
         } else if (operator instanceof FilterOperator<?> filter) {
@@ -109,7 +154,7 @@ final class RowWiseReasons {
     }
 
     /** The form describes the input of the whole function, so that is analysed if there is one, and otherwise each part. */
-    private static Optional<String> reason(String role, Object function, @Nullable RowForm rows) {
+    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows) {
         return Projections.userFunctions(function).stream()
                 .filter(part -> !PruneColumns.isSelection(part))
                 .flatMap(part -> problem(part, rows == null ? part : function, rows).stream())
@@ -117,8 +162,10 @@ final class RowWiseReasons {
                 .map(problem -> "the " + role + " " + problem);
     }
 
-    private static Optional<String> problem(Object function, Object analysed, @Nullable RowForm rows) {
-        if (FunctionKey.of(function).isPresent()) {
+    private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
+        if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
+            return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
+        } else if (FunctionKey.of(function).isPresent()) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is called for every row, since it " + cause);
         }
         return Optional.of(
