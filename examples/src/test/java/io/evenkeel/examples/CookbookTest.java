@@ -38,6 +38,8 @@ final class CookbookTest {
         trend.map(t -> Arrays.asList(t.order().id(), t.previous(), t.weekly())) = [[1, null, 8.0], [2, 8.00, 10.25], [3, null, 30.0]]
         wide = [{customer=1, cup=12.50, tea=8.00}, {customer=2, cup=null, tea=30.00}]
         narrow = [{customer=1, product=cup, amount=12.50}, {customer=1, product=tea, amount=8.00}, {customer=2, product=tea, amount=30.00}]
+            current.map(Change::name) = [Anne, Eve]
+            reached = [1, 2, 3]
         """;
 
     @Test
@@ -52,7 +54,7 @@ final class CookbookTest {
                     .formatted(parts[0], order));
             expected.add(parts[1].replace(" in order", ""));
         }
-        assertThat(expected).hasSize(20).hasSize(blocks.size() - 1);
+        assertThat(expected).hasSize(22).hasSize(blocks.size() - 1);
         PageProgram program =
                 new PageProgram(blocks.stream().map(PageProgram::text).collect(Collectors.joining()));
         assertThat(program.run(directory, "", "", prints + "session.close();").lines())

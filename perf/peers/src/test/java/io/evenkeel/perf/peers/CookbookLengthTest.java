@@ -34,7 +34,7 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.expressions.Window;
 import org.junit.jupiter.api.Test;
 
-/** Compares the length of the tasks in {@code docs/cookbook.md} with the same tasks for Spark, which are only compiled. */
+/** Compares the length of the first twenty tasks in {@code docs/cookbook.md} with the same tasks for Spark, which are only compiled. */
 final class CookbookLengthTest {
 
     private static final Path ROOT = Path.of(System.getProperty("evenkeel.root", ""));
@@ -170,7 +170,7 @@ final class CookbookLengthTest {
         }
     }
 
-    /** Returns the lines, except record declarations, of the last twenty matches of a pattern in a file. */
+    /** Returns the lines, except record declarations, of the first twenty matches of a pattern in a file. */
     private static long lines(String file, String pattern) throws IOException {
         List<Long> lines = Pattern.compile(pattern, Pattern.DOTALL)
                 .matcher(Files.readString(ROOT.resolve(file)))
@@ -180,9 +180,7 @@ final class CookbookLengthTest {
                         .filter(line -> !line.startsWith("record "))
                         .count())
                 .toList();
-        return lines.subList(lines.size() - 20, lines.size()).stream()
-                .mapToLong(Long::longValue)
-                .sum();
+        return lines.subList(0, 20).stream().mapToLong(Long::longValue).sum();
     }
 
     @Test
@@ -190,6 +188,6 @@ final class CookbookLengthTest {
         long spark = lines(
                 "perf/peers/src/test/java/io/evenkeel/perf/peers/CookbookLengthTest.java",
                 " task\\d+\\(\\) \\{\n(.*?)\n        }\n");
-        assertThat(2 * lines("docs/cookbook.md", "```java\n(.*?)```")).isLessThanOrEqualTo(3 * spark);
+        assertThat(2 * lines("docs/cookbook.md", "```java\n(?!import)(.*?)```")).isLessThanOrEqualTo(3 * spark);
     }
 }
