@@ -9,6 +9,7 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.aggregate.Combiner;
@@ -486,7 +487,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
                     .largestByKey(site, DecoratedRows.<V, C>byField())
                     .mapped(site, new Projections.PairValue<>());
         }
-        return FieldType.isScalar(FieldType.of(time).type())
+        return ConstantClasses.isValue(FieldType.of(time).type())
                 ? combined(site, Combiners.untyped(Combiners.largestBy(time)))
                 : largestByKey(site, SerializableComparator.<V, C>comparing(time));
     }

@@ -6,6 +6,7 @@ import io.evenkeel.aggregate.GroupColumn;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
@@ -196,7 +197,7 @@ final class Pivot {
             return value != null
                     && other != null
                     && value.getClass() == other.getClass()
-                    && FieldType.isScalar(value.getClass());
+                    && ConstantClasses.isValue(value.getClass());
         }
 
         @SuppressWarnings("NullAway") // a value may be null

@@ -1,6 +1,6 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
@@ -36,7 +36,7 @@ enum TypeEquality {
         return switch (this) {
             case DECLARED_KEYS -> isInteger(type) ? Long.class : type;
             case ACTUAL_KEYS ->
-                FieldType.isScalar(type)
+                ConstantClasses.isValue(type)
                                 || (!type.isEnum() && ScalarType.of(type).isPresent())
                         ? DECLARED_KEYS.familyOf(type)
                         : containerOf(type).orElse(Object.class);

@@ -46,9 +46,7 @@ final class BeanCodecs {
     }
 
     private static Codec<Object> ofValues(CodecRegistry registry, Class<?> type) {
-        return BeanShapes.isImmutable(type) || BeanShapes.isMutableValue(type)
-                ? registry.forField(type)
-                : build(registry, type);
+        return BeanShapes.isLeaf(type) ? registry.forField(type) : build(registry, type);
     }
 
     /** Returns whether a mutable class occurs twice below a bean, or in a list. */

@@ -61,7 +61,7 @@ final class BeanShapes {
 
     private static boolean isSupported(Field field, int depth) {
         Class<?> type = elementOf(field).orElse(field.getType());
-        return (isImmutable(type) || isMutableValue(type) || isBean(type, depth + 1))
+        return (isLeaf(type) || isBean(type, depth + 1))
                 && Arrays.stream(field.getAnnotations())
                         .noneMatch(annotation ->
                                 annotation.annotationType().getName().startsWith("com.esotericsoftware."));
@@ -74,6 +74,11 @@ final class BeanShapes {
                         && list.getActualTypeArguments()[0] instanceof Class<?> element
                 ? Optional.of(element)
                 : Optional.empty();
+    }
+
+    /** Returns whether a type has a codec of its own, and refers to no bean. */
+    static boolean isLeaf(Class<?> type) {
+        return isImmutable(type) || isMutableValue(type);
     }
 
     /** Returns whether a type is a single immutable value, or a plain record of such. */

@@ -7,7 +7,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Kryo, with classes found by the application's class loader.
@@ -37,7 +36,7 @@ final class KryoCodec extends SerializerCodec {
     private final ClassLoader loader;
     private final CodecSettings settings;
     private final InstancePool<Instance> idle = new InstancePool<>();
-    private final ConcurrentLinkedQueue<Kryo> idleLegacy = new ConcurrentLinkedQueue<>();
+    private final InstancePool<Kryo> idleLegacy = new InstancePool<>();
 
     KryoCodec(CodecRegistry registry, ClassLoader loader, CodecSettings settings) {
         super(29, "kryo", registry);
@@ -121,10 +120,10 @@ final class KryoCodec extends SerializerCodec {
     }
 
     private Object readLegacy(Input input) {
-        Kryo pooled = idleLegacy.poll();
+        Kryo pooled = idleLegacy.take();
         Kryo kryo = pooled == null ? EngineKryo.createLegacy(loader, settings) : pooled;
         Object value = read(kryo, input);
-        idleLegacy.add(kryo);
+        idleLegacy.giveBack(kryo);
         return value;
     }
 

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordCode;
-import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.record.ColumnIndex;
 import io.evenkeel.record.ColumnType;
@@ -102,7 +102,7 @@ public final class SchemaRowCode {
 
     /** Returns whether a column holds any value of its class unchanged. */
     static boolean isPlain(ColumnType type) {
-        return FieldType.isScalar(type.javaClass()) && type.precision() == 0;
+        return ConstantClasses.isValue(type.javaClass()) && type.precision() == 0;
     }
 
     private static Object index(Schema schema, List<Integer> columns) {

@@ -40,7 +40,7 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
                         : List.of(),
                 !(value instanceof Value.Struct
                         || value instanceof Value.Widened
-                        || (value instanceof Value.Instance && isScalar(value.type()))
+                        || (value instanceof Value.Instance && ConstantClasses.isValue(value.type()))
                         || (value instanceof Value.Input input && input.isBoxed())));
     }
 
@@ -56,11 +56,6 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
 
     /** Returns whether its values are never equal to those of another exact type. */
     public boolean isExact() {
-        return isScalar(type) || type.isEnum() || type.isRecord();
-    }
-
-    /** Returns whether a class is one of the JDK's strings, numbers, dates and other single values. */
-    public static boolean isScalar(Class<?> type) {
-        return ConstantClasses.isValue(type);
+        return ConstantClasses.isValue(type) || type.isEnum() || type.isRecord();
     }
 }

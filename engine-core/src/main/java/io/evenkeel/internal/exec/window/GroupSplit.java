@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
@@ -49,7 +50,7 @@ public record GroupSplit(
         RowOrder ofValues = new RowOrder(SameValue.function(), order);
         // Every task holds all sampled sort keys, so these are not whole rows if a simple field will do.
         RowOrder ofRanges =
-                field != null && FieldType.isScalar(FieldType.of(field).type())
+                field != null && ConstantClasses.isValue(FieldType.of(field).type())
                         ? new RowOrder(new NullIfFailing(field), KeyOrder.ASCENDING)
                         : ofValues;
         return new OrderRanges(ofRanges, OrderRanges.Peers.TOGETHER).followedBy(new Sorting(ofValues));
