@@ -5,7 +5,6 @@ import com.github.luben.zstd.ZstdException;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.compression.Lz4;
-import io.evenkeel.internal.codec.compression.SnappyBlock;
 import io.evenkeel.internal.format.scan.Slices;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -108,7 +107,7 @@ final class PageCodecs implements CompressionCodecFactory {
         int length;
         try {
             length = switch (name) {
-                case SNAPPY -> decompressSnappy(compressed, start, compressedBytes, plain, uncompressedBytes);
+                case SNAPPY -> SnappyPages.decompress(compressed, start, compressedBytes, plain, uncompressedBytes);
                 case ZSTD ->
                     (int) Zstd.decompressByteArray(plain, 0, uncompressedBytes, compressed, start, compressedBytes);
                 case LZ4_RAW ->
@@ -135,15 +134,6 @@ final class PageCodecs implements CompressionCodecFactory {
         if (length != uncompressedBytes) {
             throw new IOException("a page has " + length + " bytes instead of " + uncompressedBytes);
         }
-    }
-
-    private static int decompressSnappy(
-            byte[] compressed, int start, int compressedBytes, byte[] plain, int uncompressedBytes) throws IOException {
-        int length = SnappyBlock.length(compressed, start, compressedBytes);
-        if (length == uncompressedBytes) {
-            SnappyBlock.decompress(compressed, start, compressedBytes, plain);
-        }
-        return length;
     }
 
     private static int decompressOldLz4(byte[] compressed, byte[] plain, int uncompressedBytes) throws IOException {

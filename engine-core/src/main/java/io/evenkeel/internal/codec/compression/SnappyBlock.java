@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /**
  * Decompresses Snappy blocks in pure Java, in 0.6 (numbers) to 1.4 (strings) times the time of the native library. Stateless.
  *
- * <p>The libraries are not used here because JDK 25 would print warnings in every program that reads a Snappy file:
+ * <p>It serves where a library would make JDK 25 print warnings in every program that reads a Snappy file:
  * snappy-java loads native code, and aircompressor 2 calls {@code sun.misc.Unsafe}. Later versions of aircompressor do
  * not run on JDK 17.
  *
