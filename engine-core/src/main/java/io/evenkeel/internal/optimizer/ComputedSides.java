@@ -2,9 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Projections;
-import io.evenkeel.internal.plan.Purity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +53,7 @@ final class ComputedSides {
 
     /** Returns whether fetching this side would repeat impure calls that were made for a shuffle. */
     boolean wouldRepeat(PlanNode join, PlanNode side) {
-        return shuffled.contains(join) && !PlanOrder.of(side).stream().allMatch(Purity::hasPureFunctions);
+        return shuffled.contains(join) && !ScannedBeans.isPure(side);
     }
 
     /** Returns a shuffle join that reads the sides which {@code explain()} fetched; empty if it fetched none. */

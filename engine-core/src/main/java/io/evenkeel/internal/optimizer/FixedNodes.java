@@ -7,7 +7,6 @@ import io.evenkeel.internal.plan.MergeNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
@@ -33,7 +32,7 @@ final class FixedNodes {
     /** Adds the nodes of a plan that could return other rows if they ran in another way, and all upstream of them. */
     void add(PlanNode input) {
         List<PlanNode> nodes = PlanOrder.of(input);
-        if (input.determinism() == Determinism.INDETERMINATE || !nodes.stream().allMatch(Purity::hasPureFunctions)) {
+        if (input.determinism() == Determinism.INDETERMINATE || !ScannedBeans.isPure(input)) {
             fixed.add(input);
         }
         for (int i = nodes.size() - 1; i >= 0; i--) {

@@ -12,7 +12,6 @@ import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
@@ -97,11 +96,11 @@ public final class Materializations {
     /** Returns whether several stages of one job may each read the rows: they come from files, through pure functions only. */
     public static boolean isRepeatableScan(PlanNode rows) {
         return rows.determinism() == Determinism.DETERMINATE
+                && ScannedBeans.isPure(rows)
                 && PlanOrder.of(rows).stream()
-                        .allMatch(node -> Purity.hasPureFunctions(node)
-                                && (node instanceof SourceNode source
-                                        ? source.source() instanceof FileSource<?>
-                                        : node instanceof PipeNode || node instanceof UnionNode));
+                        .allMatch(node -> node instanceof SourceNode source
+                                ? source.source() instanceof FileSource<?>
+                                : node instanceof PipeNode || node instanceof UnionNode);
     }
 
     /** A plan to count, and one with as many rows in each partition for later jobs. */
@@ -182,7 +181,7 @@ public final class Materializations {
             }
             if (cache.isTemporary()) {
                 fillTemporary(cache);
-            } else if (!PlanOrder.of(cache).stream().allMatch(Purity::hasPureFunctions)) {
+            } else if (!ScannedBeans.isPure(cache)) {
                 fill(cache);
                 filled.add(cache);
             }
@@ -270,7 +269,10 @@ public final class Materializations {
                     : node instanceof ReduceNode reduce && !acrossShuffles && !JoinDecisions.isShuffleJoin(reduce);
             return isStored || caches.isPersisted(node) ? List.of() : node.inputs();
         });
-        return recomputed.stream().allMatch(node -> caches.isPersisted(node) || Purity.hasPureFunctions(node));
+        // Cached beans are shared, and may change between two jobs.
+        ScannedBeans beans = new ScannedBeans(
+                recomputed.stream().filter(node -> !caches.isPersisted(node)).toList());
+        return recomputed.stream().allMatch(node -> caches.isPersisted(node) || beans.hasPureFunctions(node));
     }
 
     /** Returns whether each task that reads the rows could recompute a lost partition of a cache in its own way. */

@@ -1,14 +1,10 @@
 package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.internal.codegen.ColumnRules;
-import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
-import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -22,9 +18,7 @@ import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.record.RowClass;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -38,30 +32,19 @@ final class RowWiseReasons {
     /** Returns one line per operator, inputs first. */
     static List<String> of(List<PlanNode> nodes) {
         List<String> lines = new ArrayList<>();
-        Map<PlanNode, RowForm> forms = new HashMap<>();
-        BeansInColumns beans = BeansInColumns.of(nodes);
-        Function<PlanNode, @Nullable InputShape> shapes = node ->
-                forms.containsKey(node) ? forms.get(node) : beans.classes().isEmpty() ? null : beans;
+        ScannedBeans beans = new ScannedBeans(nodes);
+        List<Class<?>> classes = beans.classes();
+        Optional<InputShape> unknown = classes.isEmpty() ? Optional.empty() : Optional.of(new BeansInColumns(classes));
+        Function<PlanNode, Optional<InputShape>> shapes =
+                node -> Optional.<InputShape>ofNullable(beans.formOf(node)).or(() -> unknown);
         for (PlanNode node : nodes) {
             reason(node, shapes).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
-            formOf(node, forms)
-                    .filter(form -> form.beans().findAny().isPresent())
-                    .ifPresent(form -> forms.put(node, form));
         }
         return lines;
     }
 
     /** Rows of unknown layout, as after a shuffle, in which the beans that the plan scans are still in columns. */
     private record BeansInColumns(List<Class<?>> classes) implements InputShape {
-        static BeansInColumns of(List<PlanNode> nodes) {
-            return new BeansInColumns(nodes.stream()
-                    .flatMap(node -> formOf(node, Map.of()).stream())
-                    .flatMap(RowForm::beans)
-                    .<Class<?>>map(RowForm::valueType)
-                    .distinct()
-                    .toList());
-        }
-
         @Override
         public Class<?> valueType() {
             return Object.class;
@@ -88,38 +71,22 @@ final class RowWiseReasons {
         }
     }
 
-    /** Returns the form of a node's rows if it follows from a scan. The getters of a bean can be analysed only with it. */
-    private static Optional<RowForm> formOf(PlanNode node, Map<PlanNode, RowForm> forms) {
-        if (node instanceof SourceNode source) {
-            return ScannedRows.layout(source.source()).map(ScanLayout::form);
-        } else if (node instanceof PipeNode pipe) {
-            Optional<RowForm> input =
-                    Optional.ofNullable(forms.get(node.inputs().get(0)));
-            return pipe.operator() instanceof MapOperator<?, ?> map
-                    ? input.map(form -> new ComponentReads(form, ColumnRules.DEFAULT)
-                            .of(map.function())
-                            .part())
-                    : input.filter(form ->
-                            pipe.operator() instanceof FilterOperator || pipe.operator() instanceof NameOperator);
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<String> reason(PlanNode node, Function<PlanNode, @Nullable InputShape> shapes) {
+    private static Optional<String> reason(PlanNode node, Function<PlanNode, Optional<InputShape>> shapes) {
         if (node instanceof SourceNode source) {
             return reason(source.source());
         } else if (node instanceof ExchangeNode exchange) {
             return reason(
                     new KeyedSide(exchange.key(), exchange.value()),
-                    shapes.apply(node.inputs().get(0)));
+                    shapes.apply(node.inputs().get(0)).orElse(null));
         } else if (node instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
             return IntStream.range(0, reduce.sides().size())
                     .mapToObj(side -> reason(
-                            reduce.sides().get(side), shapes.apply(node.inputs().get(side))))
+                            reduce.sides().get(side),
+                            shapes.apply(node.inputs().get(side)).orElse(null)))
                     .flatMap(Optional::stream)
                     .findFirst();
         } else if (node instanceof PipeNode pipe) {
-            return reason(pipe.operator(), shapes.apply(node.inputs().get(0)));
+            return reason(pipe.operator(), shapes.apply(node.inputs().get(0)).orElse(null));
         }
         return Optional.empty();
     }

@@ -13,9 +13,11 @@ import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.window.WindowCall;
+import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import java.lang.reflect.Field;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines whether the user functions in a plan are proven pure, so that running them again or not at all is unobservable.
@@ -71,13 +73,22 @@ public final class Purity {
         return Projections.userFunctions(function).isEmpty();
     }
 
-    /** Returns whether the functions that a node itself calls are pure; its inputs are not considered. */
-    public static boolean hasPureFunctions(PlanNode node) {
+    private static boolean isPure(Object function, @Nullable InputShape rows) {
+        return isPure(function)
+                || (rows != null && LambdaAnalyzer.analyze(function, rows).isPure());
+    }
+
+    /**
+     * Returns whether the functions that a node itself calls are pure; its inputs are not considered.
+     *
+     * @param rows what is known about the rows of its only input; null if nothing is
+     */
+    public static boolean hasPureFunctions(PlanNode node, @Nullable InputShape rows) {
         if (node instanceof PipeNode pipe) {
-            return isPureOperator(pipe.operator());
+            return isPureOperator(pipe.operator(), rows);
         } else if (node instanceof ExchangeNode exchange) {
-            return isPure(exchange.key())
-                    && isPure(exchange.value())
+            return isPure(exchange.key(), rows)
+                    && isPure(exchange.value(), rows)
                     && exchange.combiner().map(Purity::isPureCombiner).orElse(true);
         } else if (node instanceof ReduceNode reduce && reduce.operator() instanceof ReduceOperator.Window) {
             return isPureWindow(reduce.operator());
@@ -93,11 +104,11 @@ public final class Purity {
         return !(node instanceof SourceNode source && source.source().updatesAccumulators());
     }
 
-    private static boolean isPureOperator(Operator<?, ?> operator) {
+    private static boolean isPureOperator(Operator<?, ?> operator, @Nullable InputShape rows) {
         if (operator instanceof MapOperator<?, ?> map) {
-            return isPure(map.function());
+            return isPure(map.function(), rows);
         } else if (operator instanceof FilterOperator<?> filter) {
-            return isPure(filter.predicate());
+            return isPure(filter.predicate(), rows);
         } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
             return isPure(flatMap.function());
         } else if (operator instanceof MapMultiOperator<?, ?> mapMulti) {
