@@ -207,6 +207,11 @@ final class ShuffleTask {
         }
 
         @Override
+        public boolean encodesStrings() {
+            return output instanceof ColumnSink columns && columns.encodesStrings();
+        }
+
+        @Override
         public int acceptAll(ColumnRows rows) throws Exception {
             context.checkCancelled();
             return output instanceof ColumnSink columns ? columns.acceptAll(rows) : 0;

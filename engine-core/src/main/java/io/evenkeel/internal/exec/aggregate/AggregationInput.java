@@ -176,6 +176,12 @@ class AggregationInput implements ColumnSink {
         return rows.size();
     }
 
+    /** Keys are always encoded, and values unless a function of the combiner takes them as objects. */
+    @Override
+    public boolean encodesStrings() {
+        return hasPrimitiveInputs || aggregation.storesRows();
+    }
+
     @Override
     public @Nullable BitSet componentsRead(ComponentReads reads) {
         return ComponentReads.union(reads.components(keyOf), CombinerInputs.componentsRead(reads, valueOf, inputs));

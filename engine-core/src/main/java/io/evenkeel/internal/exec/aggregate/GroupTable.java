@@ -73,14 +73,19 @@ public final class GroupTable {
         return columns.primitiveType();
     }
 
-    /** Returns whether states of a type are merged column by column. */
+    /** Returns whether merging states of a type is likely to leave the table {@linkplain #isColumnar columnar}. */
     boolean isStateType(RowType type) {
-        return columns.isSplit(type) || columns.mergesColumns(states, type);
+        return columns.isSplit(type) || columns.mergesColumns(states, type) || !type.mayHoldObjects();
     }
 
     /** Returns whether all current states are stored in columns. */
     boolean isColumnar() {
         return columns.isColumnar(states);
+    }
+
+    /** Returns whether the states are values that are copied column by column. */
+    boolean storesRows() {
+        return states.storesRows();
     }
 
     /** Returns whether a state is an array whose elements have columns of their own. */
@@ -193,6 +198,11 @@ public final class GroupTable {
 
     /** Writes each row with the state that it would have as the only row of its key. The table does not change. */
     void passThrough(Batch rowKeys, RowValues values, HashAggregation.Output output) throws Exception {
+        Batch copied = states.singletons(values);
+        if (copied != null) {
+            output.write(Batch.pairs(rowKeys, copied));
+            return;
+        }
         for (int row = 0; row < values.size(); row++) {
             groups[row] = ~row;
         }

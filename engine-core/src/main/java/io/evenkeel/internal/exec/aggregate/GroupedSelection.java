@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -165,10 +166,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             return input + 1;
         }
         int[] positions = rows.positions();
-        if (loops == null || !loops.form().equals(late.copied())) {
-            loops = RecordLoops.of(late.copied());
-        }
-        ColumnRows values = new ColumnRows(loops, rows.columns(), positions[rows.size() - 1] + 1, null);
+        ColumnRows values = valuesOf(rows, late.copied());
         boolean maySkip = extreme != null
                 && (late.copied().parts().size() != 2
                         || late.copied().parts().get(1).isNullable());
@@ -180,10 +178,44 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return input + 1;
     }
 
-    private void storeWinners(ColumnRows values, int count) {
-        pending.widen(values.row(winners[0]));
+    @Override
+    @Nullable
+    Batch singletons(RowValues rows) {
+        LateValues late = rows.late(0);
+        if (extreme != null || late == null || late.copied() == null) {
+            return null;
+        }
+        flush();
+        ColumnRows values = valuesOf(rows, late.copied());
+        analyse(values);
+        return copy(values, rows.positions(), rows.size());
+    }
+
+    private ColumnRows valuesOf(RowValues rows, RowForm form) {
+        if (loops == null || !loops.form().equals(form)) {
+            loops = RecordLoops.of(form);
+        }
+        return new ColumnRows(loops, rows.columns(), rows.positions()[rows.size() - 1] + 1, null);
+    }
+
+    private void analyse(ColumnRows values) {
+        if (values.records() != analysed) {
+            analysed = values.records();
+            rankColumns = values.reads().components(rank);
+            wholeRows = RowProjection.of(values, SameValue.function()).orElse(null);
+        }
+    }
+
+    /** Returns a new batch of the values at some positions, or null if they have to be copied as objects. */
+    private @Nullable Batch copy(ColumnRows values, int[] positions, int count) {
+        pending.widen(values.row(positions[0]));
         Batch batch = new Batch(pending.rowType());
-        if (wholeRows != null && wholeRows.project(values, winners, count, batch)) {
+        return wholeRows != null && wholeRows.project(values, positions, count, batch) ? batch : null;
+    }
+
+    private void storeWinners(ColumnRows values, int count) {
+        Batch batch = copy(values, winners, count);
+        if (batch != null) {
             stored.put(batch, targets);
             return;
         }
@@ -219,11 +251,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             IntConsumer onFailure)
             throws Exception {
         flush();
-        if (values.records() != analysed) {
-            analysed = values.records();
-            rankColumns = values.reads().components(rank);
-            wholeRows = RowProjection.of(values, SameValue.function()).orElse(null);
-        }
+        analyse(values);
         IntFunction<@Nullable Object> pruned = values.of(rankColumns).byPosition();
         ranks.fetch(groups, size, 1);
         int count = 0;

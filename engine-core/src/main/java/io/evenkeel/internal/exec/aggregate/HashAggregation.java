@@ -126,6 +126,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return controller.passesThrough();
     }
 
+    /** Returns whether the states are values that are copied column by column. */
+    boolean storesRows() {
+        return table.storesRows();
+    }
+
     /** Returns the number of groups in memory. */
     int groups() {
         return table.size();

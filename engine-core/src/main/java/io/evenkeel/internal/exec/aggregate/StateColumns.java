@@ -49,16 +49,15 @@ final class StateColumns {
         return !parts.isEmpty() || (primitiveType != null && primitiveType.kind() == RowType.Kind.PARTS);
     }
 
-    /** Returns whether all current states are stored in columns, except for elements that are small values such as dates. */
+    /** Returns whether all current states are stored in columns, or are small values such as numbers and dates. */
     boolean isColumnar(GroupedAccumulator<Object, Object> states) {
         for (int i = 0; i < parts.size(); i++) {
-            GroupedAccumulator<Object, Object> part = states.parts().get(i);
-            boolean isSmall = part instanceof GroupedObjects<?, ?> && !part.holdsObjects();
-            if (!isSmall && !parts.get(i).isColumnar(part)) {
+            if (!parts.get(i).isColumnar(states.parts().get(i))) {
                 return false;
             }
         }
-        return !parts.isEmpty() || states.storesRows() || (primitiveType != null && !states.hasNulls());
+        boolean areSmall = states instanceof GroupedObjects<?, ?> && !states.holdsObjects();
+        return !parts.isEmpty() || areSmall || states.storesRows() || (primitiveType != null && !states.hasNulls());
     }
 
     /** Returns whether states of a type are merged without creating their objects. */

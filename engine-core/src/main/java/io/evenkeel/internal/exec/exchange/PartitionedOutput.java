@@ -92,6 +92,11 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
     }
 
     @Override
+    public boolean encodesStrings() {
+        return !writer.function().isCustom();
+    }
+
+    @Override
     public int acceptAll(ColumnRows rows) throws Exception {
         if (!rows.isLike(last)) {
             last = rows;
