@@ -58,7 +58,7 @@ final class GroupedSelectionTest {
                     .mapToObj(row -> new Pair<Object, Object>(random.nextInt(keys), value(row, random)))
                     .toList();
             for (Combiner<Object, Object> combiner : List.of(LATEST, GroupKeys.FIRST_ROW)) {
-                assertThat(new GroupTable(combiner, codecs).isColumnar()).isTrue();
+                assertThat(new GroupTable(combiner, codecs).storesRows()).isTrue();
                 try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
                     assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
                 }
@@ -91,7 +91,7 @@ final class GroupedSelectionTest {
                                     Instant.ofEpochSecond(random.nextInt(4)), "é".repeat(random.nextInt(60)) + row)))
                     .toList();
             for (Combiner<Object, Object> combiner : combiners) {
-                assertThat(new GroupTable(combiner, codecs).isColumnar()).isTrue();
+                assertThat(new GroupTable(combiner, codecs).storesRows()).isTrue();
                 try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
                     assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
                 }
@@ -138,7 +138,7 @@ final class GroupedSelectionTest {
                                     LocalDate.ofEpochDay(random.nextInt(3)))))
                     .toList();
             for (Combiner<Object, Object> combiner : combiners) {
-                assertThat(new GroupTable(combiner, codecs).isColumnar()).isTrue();
+                assertThat(new GroupTable(combiner, codecs).storesRows()).isTrue();
                 try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
                     assertThat(byKey(scene.merge(combiner, rows))).isEqualTo(expected(combiner, rows));
                 }
@@ -159,7 +159,7 @@ final class GroupedSelectionTest {
                         reducing((a, b) -> a.time().equals(b.time()) ? null : a),
                         reducing((a, b) -> a.time().isAfter(Instant.now()) ? a : b),
                         reducing((a, b) -> a.equals(b) ? a : b)))
-                .noneMatch(combiner -> new GroupTable(combiner, codecs).isColumnar());
+                .noneMatch(combiner -> new GroupTable(combiner, codecs).storesRows());
     }
 
     @Test
