@@ -233,23 +233,10 @@ final class BinaryEncoder extends ValueEncoder {
     private int compare(byte[] bytes, int left, int right) {
         int leftLength = length(bytes, left);
         int rightLength = length(bytes, right);
-        int common = Math.min(leftLength, rightLength);
-        if (isSigned && bytes[left] != bytes[right]) {
-            return bytes[left] - bytes[right];
+        if (leftLength > 0 && rightLength > 0 && bytes[left] != bytes[right]) {
+            return isSigned ? bytes[left] - bytes[right] : Byte.compareUnsigned(bytes[left], bytes[right]);
         }
-        // Most values differ within a few words, too few to repay a call of Arrays.compareUnsigned.
-        int at = 0;
-        for (; at <= common - Long.BYTES; at += Long.BYTES) {
-            long difference = (long) LONG.get(bytes, left + at) ^ (long) LONG.get(bytes, right + at);
-            if (difference != 0) {
-                at += Long.numberOfTrailingZeros(difference) / Byte.SIZE;
-                break;
-            }
-        }
-        while (at < common && bytes[left + at] == bytes[right + at]) {
-            at++;
-        }
-        return at < common ? Byte.compareUnsigned(bytes[left + at], bytes[right + at]) : leftLength - rightLength;
+        return Arrays.compareUnsigned(bytes, left, left + leftLength, bytes, right, right + rightLength);
     }
 
     @Override
