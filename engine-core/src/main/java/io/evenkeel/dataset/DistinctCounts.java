@@ -8,7 +8,6 @@ import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner.Part;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.PipeNode;
@@ -45,7 +44,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
             return inTwoSteps(rows, key, parts);
         } else if (Purity.isPure(key)
                 && parts.stream().allMatch(part -> Purity.isPure(part.input()))
-                && Materializations.isRepeatableScan(rows)) {
+                && session.materializations().isRepeatableScan(rows)) {
             return separately(rows, key, parts, counts);
         }
         List<SerializableFunction<?, ?>> fields = new ArrayList<>(List.of(key));

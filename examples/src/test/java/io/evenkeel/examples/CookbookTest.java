@@ -38,8 +38,8 @@ final class CookbookTest {
         trend.map(t -> Arrays.asList(t.order().id(), t.previous(), t.weekly())) = [[1, null, 8.0], [2, 8.00, 10.25], [3, null, 30.0]]
         wide = [{customer=1, cup=12.50, tea=8.00}, {customer=2, cup=null, tea=30.00}]
         narrow = [{customer=1, product=cup, amount=12.50}, {customer=1, product=tea, amount=8.00}, {customer=2, product=tea, amount=30.00}]
-            current.map(Change::name) = [Anne, Eve]
-            reached = [1, 2, 3]
+        current.map(Change::name) = [Anne, Eve]
+        reached = [1, 2, 3]
         """;
 
     @Test

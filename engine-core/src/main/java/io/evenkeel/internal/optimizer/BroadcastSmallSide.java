@@ -34,7 +34,12 @@ final class BroadcastSmallSide extends OptionalRule {
     private final NodeCopies broadcasts;
     private final ComputedSides computed;
 
-    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins, FixedNodes fixedNodes) {
+    BroadcastSmallSide(
+            PlanContext context,
+            Estimates estimates,
+            JoinDecisions joins,
+            FixedNodes fixedNodes,
+            CacheRegistry caches) {
         super(RuleName.BROADCAST_SMALL_SIDE);
         this.fixedNodes = fixedNodes;
         this.context = context;
@@ -43,7 +48,7 @@ final class BroadcastSmallSide extends OptionalRule {
         this.selectivity = new SelectivityEstimator(context);
         this.copies = new NodeCopies(context, joins);
         this.broadcasts = new NodeCopies(context, joins);
-        this.computed = new ComputedSides(context, joins);
+        this.computed = new ComputedSides(context, joins, caches);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Projections;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,13 +20,15 @@ final class ComputedSides {
 
     private final PlanContext context;
     private final NodeCopies shuffles;
+    private final CacheRegistry caches;
 
     /** The temporary caches that {@code explain()} filled, by join and side. */
     private final Map<PlanNode, Map<Integer, PlanNode>> fetched = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Set<PlanNode> shuffled = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    ComputedSides(PlanContext context, JoinDecisions joins) {
+    ComputedSides(PlanContext context, JoinDecisions joins, CacheRegistry caches) {
+        this.caches = caches;
         this.context = context;
         this.shuffles = new NodeCopies(context, joins);
     }
@@ -53,7 +56,7 @@ final class ComputedSides {
 
     /** Returns whether fetching this side would repeat impure calls that were made for a shuffle. */
     boolean wouldRepeat(PlanNode join, PlanNode side) {
-        return shuffled.contains(join) && !ScannedBeans.isPure(side);
+        return shuffled.contains(join) && !ScannedBeans.isPure(PlanOrder.of(side), caches);
     }
 
     /** Returns a shuffle join that reads the sides which {@code explain()} fetched; empty if it fetched none. */

@@ -28,11 +28,16 @@ import java.util.function.BiFunction;
 final class FixedNodes {
 
     private final Set<PlanNode> fixed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final CacheRegistry caches;
+
+    FixedNodes(CacheRegistry caches) {
+        this.caches = caches;
+    }
 
     /** Adds the nodes of a plan that could return other rows if they ran in another way, and all upstream of them. */
     void add(PlanNode input) {
         List<PlanNode> nodes = PlanOrder.of(input);
-        if (input.determinism() == Determinism.INDETERMINATE || !ScannedBeans.isPure(input)) {
+        if (input.determinism() == Determinism.INDETERMINATE || !ScannedBeans.isPure(nodes, caches)) {
             fixed.add(input);
         }
         for (int i = nodes.size() - 1; i >= 0; i--) {

@@ -94,10 +94,11 @@ public final class Materializations {
     }
 
     /** Returns whether several stages of one job may each read the rows: they come from files, through pure functions only. */
-    public static boolean isRepeatableScan(PlanNode rows) {
+    public boolean isRepeatableScan(PlanNode rows) {
+        List<PlanNode> nodes = PlanOrder.of(rows);
         return rows.determinism() == Determinism.DETERMINATE
-                && ScannedBeans.isPure(rows)
-                && PlanOrder.of(rows).stream()
+                && ScannedBeans.isPure(nodes, factory.optimizer().caches())
+                && nodes.stream()
                         .allMatch(node -> node instanceof SourceNode source
                                 ? source.source() instanceof FileSource<?>
                                 : node instanceof PipeNode || node instanceof UnionNode);
@@ -181,7 +182,8 @@ public final class Materializations {
             }
             if (cache.isTemporary()) {
                 fillTemporary(cache);
-            } else if (!ScannedBeans.isPure(cache)) {
+            } else if (!ScannedBeans.isPure(
+                    PlanOrder.of(cache), factory.optimizer().caches())) {
                 fill(cache);
                 filled.add(cache);
             }
@@ -269,9 +271,7 @@ public final class Materializations {
                     : node instanceof ReduceNode reduce && !acrossShuffles && !JoinDecisions.isShuffleJoin(reduce);
             return isStored || caches.isPersisted(node) ? List.of() : node.inputs();
         });
-        // Cached beans are shared, and may change between two jobs.
-        ScannedBeans beans = new ScannedBeans(
-                recomputed.stream().filter(node -> !caches.isPersisted(node)).toList());
+        ScannedBeans beans = new ScannedBeans(recomputed, caches::isPersisted);
         return recomputed.stream().allMatch(node -> caches.isPersisted(node) || beans.hasPureFunctions(node));
     }
 

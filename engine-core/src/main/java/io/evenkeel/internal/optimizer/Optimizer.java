@@ -18,7 +18,7 @@ public final class Optimizer {
     private final OptimizerSettings settings;
     private final CacheRegistry caches = new CacheRegistry();
     private final JoinDecisions joins = new JoinDecisions();
-    private final FixedNodes fixed = new FixedNodes();
+    private final FixedNodes fixed = new FixedNodes(caches);
     private final RemoveRedundantExchange removeRedundantExchange;
     private final Rule useCachedData;
     private final Rule pruneColumns;
@@ -33,7 +33,7 @@ public final class Optimizer {
         this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins), fixed);
         this.assignSampleOffsets = new AssignSampleOffsets(context);
         Estimates estimates = new Estimates();
-        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, fixed);
+        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, fixed, caches);
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,

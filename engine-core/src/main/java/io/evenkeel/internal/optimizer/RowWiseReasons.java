@@ -20,7 +20,6 @@ import io.evenkeel.internal.record.RowClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +31,16 @@ final class RowWiseReasons {
     /** Returns one line per operator, inputs first. */
     static List<String> of(List<PlanNode> nodes) {
         List<String> lines = new ArrayList<>();
-        ScannedBeans beans = new ScannedBeans(nodes);
+        ScannedBeans beans = new ScannedBeans(nodes, node -> false);
         List<Class<?>> classes = beans.classes();
-        Optional<InputShape> unknown = classes.isEmpty() ? Optional.empty() : Optional.of(new BeansInColumns(classes));
-        Function<PlanNode, Optional<InputShape>> shapes =
-                node -> Optional.<InputShape>ofNullable(beans.formOf(node)).or(() -> unknown);
+        InputShape unknown = classes.isEmpty() ? null : new BeansInColumns(classes);
         for (PlanNode node : nodes) {
-            reason(node, shapes).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
+            List<@Nullable InputShape> inputs = new ArrayList<>();
+            for (PlanNode input : node.inputs()) {
+                InputShape form = beans.formOf(input);
+                inputs.add(form != null ? form : unknown);
+            }
+            reason(node, inputs).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
         }
         return lines;
     }
@@ -71,22 +73,18 @@ final class RowWiseReasons {
         }
     }
 
-    private static Optional<String> reason(PlanNode node, Function<PlanNode, Optional<InputShape>> shapes) {
+    private static Optional<String> reason(PlanNode node, List<@Nullable InputShape> inputs) {
         if (node instanceof SourceNode source) {
             return reason(source.source());
         } else if (node instanceof ExchangeNode exchange) {
-            return reason(
-                    new KeyedSide(exchange.key(), exchange.value()),
-                    shapes.apply(node.inputs().get(0)).orElse(null));
+            return reason(new KeyedSide(exchange.key(), exchange.value()), inputs.get(0));
         } else if (node instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
             return IntStream.range(0, reduce.sides().size())
-                    .mapToObj(side -> reason(
-                            reduce.sides().get(side),
-                            shapes.apply(node.inputs().get(side)).orElse(null)))
+                    .mapToObj(side -> reason(reduce.sides().get(side), inputs.get(side)))
                     .flatMap(Optional::stream)
                     .findFirst();
         } else if (node instanceof PipeNode pipe) {
-            return reason(pipe.operator(), shapes.apply(node.inputs().get(0)).orElse(null));
+            return reason(pipe.operator(), inputs.get(0));
         }
         return Optional.empty();
     }

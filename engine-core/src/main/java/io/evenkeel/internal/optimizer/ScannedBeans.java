@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +28,21 @@ final class ScannedBeans {
     /** The forms that have beans. */
     private final Map<PlanNode, RowForm> forms = new HashMap<>();
 
-    /** @param nodes in {@link PlanOrder} */
-    ScannedBeans(List<PlanNode> nodes) {
+    /**
+     * @param nodes in {@link PlanOrder}
+     * @param isPersisted the beans of a persisted dataset are not new: jobs share them, and may change them
+     */
+    ScannedBeans(List<PlanNode> nodes, Predicate<PlanNode> isPersisted) {
         for (PlanNode node : nodes) {
-            derive(node).filter(form -> form.beans().findAny().isPresent()).ifPresent(form -> forms.put(node, form));
+            derive(node)
+                    .filter(form -> form.beans().findAny().isPresent() && !isPersisted.test(node))
+                    .ifPresent(form -> forms.put(node, form));
         }
     }
 
     /** Returns whether all functions of a plan are proven pure. */
-    static boolean isPure(PlanNode plan) {
-        List<PlanNode> nodes = PlanOrder.of(plan);
-        return nodes.stream().allMatch(new ScannedBeans(nodes)::hasPureFunctions);
+    static boolean isPure(List<PlanNode> nodes, CacheRegistry caches) {
+        return nodes.stream().allMatch(new ScannedBeans(nodes, caches::isPersisted)::hasPureFunctions);
     }
 
     private Optional<RowForm> derive(PlanNode node) {
@@ -73,7 +78,10 @@ final class ScannedBeans {
 
     /** Returns whether the functions that a node itself calls are pure. */
     boolean hasPureFunctions(PlanNode node) {
-        return Purity.hasPureFunctions(
-                node, node.inputs().size() == 1 ? forms.get(node.inputs().get(0)) : null);
+        // A node has a form only if they are.
+        return (node instanceof PipeNode && forms.containsKey(node))
+                || Purity.hasPureFunctions(
+                        node,
+                        node.inputs().size() == 1 ? forms.get(node.inputs().get(0)) : null);
     }
 }

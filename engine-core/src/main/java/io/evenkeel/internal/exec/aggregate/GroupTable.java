@@ -74,7 +74,7 @@ public final class GroupTable {
     }
 
     /** Returns whether merging states of a type is likely to leave the table {@linkplain #isColumnar columnar}. */
-    boolean isStateType(RowType type) {
+    boolean mergesInColumns(RowType type) {
         return columns.isSplit(type) || columns.mergesColumns(states, type) || !type.mayHoldObjects();
     }
 

@@ -180,7 +180,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     void merge(BatchSource input) throws Exception {
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             checkCancelled.run();
-            isColumnar &= table.isStateType(pairs.values().rowType());
+            isColumnar &= table.mergesInColumns(pairs.values().rowType());
             table.widen(pairs.keys().rowType());
             if (maxGroups > 0) {
                 makeRoom(pairs.size(), table.maxGrowth(pairs));

@@ -111,6 +111,11 @@ class ColumnarShufflesTest {
                         .filter(item -> item.id() % 50 != 0)
                         .map(ColumnarShufflesTest::upperCase)
                         .collect(toMap(Item::name, item -> item, (a, b) -> b)));
+        assertThat(cluster.events(EngineEvent.TaskEnded.class)
+                        .mapToLong(task -> task.metrics().shuffleRecordsWritten())
+                        .sum())
+                .as("rows that the only map task did not combine")
+                .isGreaterThan(latest.size());
     }
 
     @Test
@@ -153,5 +158,17 @@ class ColumnarShufflesTest {
         assertThat(counted.explain()).contains("persist");
         assertThat(counted.map(ItemBean::getId).collect()).hasSize(ROWS - 6).isSorted();
         assertThat(calls.value()).isEqualTo(ROWS);
+    }
+
+    /** Another job could change the cached beans between the sample and the sort. */
+    @Test
+    void gettersOfPersistedBeansAreNotPure() throws IOException {
+        Dataset<ItemBean> beans = items(ROWS, ItemBean.class);
+        Dataset<ItemBean> filtered = beans.filter(bean -> bean.getId() > 5);
+        beans.cache();
+
+        Dataset<ItemBean> sorted = filtered.sortBy(ItemBean::getId);
+        assertThat(sorted.explain()).contains("persist DISK_ONLY");
+        assertThat(sorted.map(ItemBean::getId).collect()).hasSize(ROWS - 6).isSorted();
     }
 }
