@@ -1,5 +1,7 @@
 package io.evenkeel.internal.codec;
 
+import com.esotericsoftware.kryo.kryo5.DefaultSerializer;
+import com.esotericsoftware.kryo.kryo5.KryoSerializable;
 import java.io.Externalizable;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -44,6 +46,18 @@ final class ClassTraits {
     /** Returns the instance fields that a class declares itself. */
     static Stream<Field> fields(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    /** Returns whether all instance fields, also the inherited ones, are declared outside the JDK and can be read. */
+    static boolean hasOnlyAccessibleFields(Class<?> type) {
+        return hierarchy(type)
+                .flatMap(ClassTraits::fields)
+                .allMatch(field -> !isOfJdk(field.getDeclaringClass()) && field.trySetAccessible());
+    }
+
+    /** Returns whether the class names or is its own Kryo serializer. */
+    static boolean hasKryoSerializer(Class<?> type) {
+        return type.isAnnotationPresent(DefaultSerializer.class) || KryoSerializable.class.isAssignableFrom(type);
     }
 
     /** Returns whether the class is serializable and takes part in its own Java serialization. */

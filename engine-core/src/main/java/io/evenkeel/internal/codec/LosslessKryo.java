@@ -1,8 +1,6 @@
 package io.evenkeel.internal.codec;
 
-import com.esotericsoftware.kryo.kryo5.DefaultSerializer;
 import com.esotericsoftware.kryo.kryo5.KryoException;
-import com.esotericsoftware.kryo.kryo5.KryoSerializable;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.util.MapReferenceResolver;
 import io.evenkeel.internal.record.Detachable;
@@ -105,8 +103,7 @@ final class LosslessKryo extends EngineKryo {
         if (type.isArray()
                 || type.isPrimitive()
                 || Enum.class.isAssignableFrom(type)
-                || type.isAnnotationPresent(DefaultSerializer.class)
-                || KryoSerializable.class.isAssignableFrom(type)) {
+                || ClassTraits.hasKryoSerializer(type)) {
             return super.getDefaultSerializer(type);
         }
         if (ClassTraits.isOfJdk(type)) {
@@ -118,7 +115,7 @@ final class LosslessKryo extends EngineKryo {
             if (type.isRecord()) {
                 return PartsSerializer.ofRecord(RecordShape.of(type));
             }
-            if (hasOnlyAccessibleFields(type)) {
+            if (ClassTraits.hasOnlyAccessibleFields(type)) {
                 return new BeanSerializer<>(this, type);
             }
         }
@@ -126,12 +123,6 @@ final class LosslessKryo extends EngineKryo {
             return new BeanSerializer<>(this, type);
         }
         return new EmbeddedJavaSerializer(type);
-    }
-
-    private static boolean hasOnlyAccessibleFields(Class<?> type) {
-        return ClassTraits.hierarchy(type)
-                .flatMap(ClassTraits::fields)
-                .allMatch(field -> !ClassTraits.isOfJdk(field.getDeclaringClass()) && field.trySetAccessible());
     }
 
     @Override

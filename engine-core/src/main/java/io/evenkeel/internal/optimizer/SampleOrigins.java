@@ -1,5 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.exec.operator.FlatMapOperator;
+import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.MergeNode;
@@ -11,10 +13,14 @@ import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
+import io.evenkeel.internal.plan.ValueRouting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds the nodes by which the rows of a sample are identified, independently of their partitioning. Stateless. */
@@ -35,8 +41,12 @@ public final class SampleOrigins {
     /** Returns the weakest identity among the origins of some rows. */
     public static Identity identity(PlanNode rows, Predicate<CacheNode> isCached) {
         Identity weakest = Identity.KNOWN;
-        for (PlanNode origin : of(rows)) {
+        List<PlanNode> origins = of(rows);
+        for (PlanNode origin : origins) {
             if (hasUniqueKeys(origin)) {
+                if (hasUnorderedGroups(origin) && expands(rows, origins)) {
+                    return Identity.LOST;
+                }
                 continue;
             }
             if (!keepsOrder(origin)) {
@@ -50,6 +60,22 @@ public final class SampleOrigins {
             }
         }
         return weakest;
+    }
+
+    /** Returns whether the values of a node's groups are in an order that depends on the number of partitions. */
+    private static boolean hasUnorderedGroups(PlanNode node) {
+        return reducer(node)
+                        .filter(operator -> !(operator instanceof ReduceOperator.Aggregate))
+                        .isPresent()
+                && node.inputs().stream().anyMatch(input -> !keepsOrder(input) && !ValueRouting.isByContent(input));
+    }
+
+    /** Returns whether an operator after the origins makes several rows of one, which draw their numbers in turn. */
+    private static boolean expands(PlanNode rows, List<PlanNode> origins) {
+        Set<PlanNode> ends = new HashSet<>(origins);
+        return PlanOrder.of(rows, node -> ends.contains(node) ? List.of() : node.inputs()).stream()
+                .anyMatch(node -> node instanceof PipeNode pipe
+                        && (pipe.operator() instanceof FlatMapOperator || pipe.operator() instanceof MapMultiOperator));
     }
 
     /** Returns the nodes at which the chains of row-by-row operators start, in the order of their partitions. */
@@ -73,18 +99,20 @@ public final class SampleOrigins {
 
     /** Returns whether the rows are pairs with unique keys. */
     static boolean hasUniqueKeys(PlanNode node) {
-        if (node instanceof ReduceNode reduce) {
-            return hasUniqueKeys(reduce.operator());
-        }
-        return node instanceof MergeNode merge
-                && merge.operator() instanceof MergeOperator.ReduceInPlace reduce
-                && hasUniqueKeys(reduce.operator());
+        return reducer(node)
+                .filter(operator -> operator instanceof ReduceOperator.Aggregate
+                        || operator instanceof ReduceOperator.Group
+                        || operator instanceof ReduceOperator.Cogroup)
+                .isPresent();
     }
 
-    private static boolean hasUniqueKeys(ReduceOperator operator) {
-        return operator instanceof ReduceOperator.Aggregate
-                || operator instanceof ReduceOperator.Group
-                || operator instanceof ReduceOperator.Cogroup;
+    private static Optional<ReduceOperator> reducer(PlanNode node) {
+        if (node instanceof ReduceNode reduce) {
+            return Optional.of(reduce.operator());
+        }
+        return node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace reduce
+                ? Optional.of(reduce.operator())
+                : Optional.empty();
     }
 
     /** Returns whether the row order is independent of the number of partitions, as it is for sources and sorts. */

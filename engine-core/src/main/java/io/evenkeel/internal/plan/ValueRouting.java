@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
+import io.evenkeel.internal.exec.operator.ContentOperator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -38,6 +39,8 @@ public final class ValueRouting {
                 || exchange.partitioning() instanceof Partitioning.RoundRobin
                 || exchange.determinism() != Determinism.UNORDERED) {
             return false;
+        } else if (isByContent(exchange)) {
+            return true; // a row may hold a value that differs between JVMs, such as a list of a set's elements
         }
         Set<PlanNode> seen = new HashSet<>();
         Deque<PlanNode> left = new ArrayDeque<>(exchange.inputs());
@@ -51,6 +54,15 @@ public final class ValueRouting {
                     .forEach(left::add);
         }
         return false;
+    }
+
+    /** Returns whether a node is an exchange of rows by the hash of their content. */
+    public static boolean isByContent(PlanNode node) {
+        PlanNode input = node instanceof ExchangeNode exchange ? exchange.input() : null;
+        while (input instanceof PipeNode pipe && !(pipe.operator() instanceof ContentOperator)) {
+            input = pipe.input();
+        }
+        return input instanceof PipeNode;
     }
 
     private static boolean routesByValue(PlanNode node) {

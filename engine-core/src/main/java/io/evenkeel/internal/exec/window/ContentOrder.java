@@ -2,6 +2,8 @@ package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.sort.SortOrder;
@@ -10,16 +12,27 @@ import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Orders pairs by the hash of their encoded values. This gives peers a reproducible order if they arrive in an arbitrary
+ * Orders pairs by the hash of the content of their values. This gives peers a reproducible order if they arrive in an arbitrary
  * one. Confined to the task's thread.
  */
 final class ContentOrder {
     private final ByteWriter encoded = new ByteWriter(0);
 
+    /** Null if the encodings of the values suffice. */
+    private final @Nullable ContentHash decoded;
+
+    ContentOrder(RowType pairType, CodecRegistry codecs) {
+        this.decoded = ContentHash.isEncodedByContent(pairType.parts().get(1)) ? null : new ContentHash(codecs);
+    }
+
     /** Returns the position of a value in the order. */
     long of(Batch values, int row) {
+        if (decoded != null) {
+            return decoded.of(values.value(row));
+        }
         encoded.reset();
         values.write(row, encoded);
         return StructuralHash.hashBytes(encoded.array(), 0, encoded.position());

@@ -72,7 +72,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         private final BatchSource input;
         private final RowDecoder decoder;
         private final GroupHasher hasher;
-        private final ContentOrder content = new ContentOrder();
+        private final ContentOrder content;
         private final RoutingChecksum checksum;
         private Batch pairs;
         private Batch values;
@@ -86,6 +86,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             this.checksum = RoutingChecksum.of(inputs.context());
             this.pairs = new Batch(inputs.pairType(0));
             this.values = pairs.values();
+            this.content = new ContentOrder(pairs.rowType(), inputs.context().codecs());
             this.decoder = new RowDecoder(values.rowType());
             this.firstPosition = (long) part.index() << POSITION_BITS;
             this.input = inputs.batches(0);

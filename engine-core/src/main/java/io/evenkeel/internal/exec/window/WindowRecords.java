@@ -56,7 +56,9 @@ public final class WindowRecords implements Records<Object> {
                 inputs,
                 input,
                 spec.ordersPeersByContent()
-                        ? new ContentOrder().sort(pairs, inputs.pairType(input), inputs.spills())
+                        ? new ContentOrder(
+                                        inputs.pairType(input), inputs.context().codecs())
+                                .sort(pairs, inputs.pairType(input), inputs.spills())
                         : pairs);
     }
 

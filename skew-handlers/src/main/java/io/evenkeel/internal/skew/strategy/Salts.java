@@ -1,7 +1,6 @@
 package io.evenkeel.internal.skew.strategy;
 
-import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.record.DetachedRows;
@@ -23,7 +22,7 @@ abstract class Salts {
      */
     static Salts of(Determinism promise, TaskContext context) {
         return promise == Determinism.UNORDERED
-                ? new ByContent(context.codecs().tagged(), RoutingChecksum.of(context))
+                ? new ByContent(new ContentHash(context.codecs()), RoutingChecksum.of(context))
                 : new ByOrdinal(context.partition().value());
     }
 
@@ -46,21 +45,17 @@ abstract class Salts {
 
     private static final class ByContent extends Salts {
 
-        private final Codec<Object> codec;
+        private final ContentHash content;
         private final RoutingChecksum checksum;
-        private final ByteWriter encoded = new ByteWriter(256);
 
-        ByContent(Codec<Object> codec, RoutingChecksum checksum) {
+        ByContent(ContentHash content, RoutingChecksum checksum) {
             this.checksum = checksum;
-            this.codec = codec;
+            this.content = content;
         }
 
         @Override
-        @SuppressWarnings("NullAway") // the tagged codec accepts null
         int next(long keyHash, @Nullable Object value, int salts) {
-            encoded.reset();
-            codec.write(DetachedRows.detach(value), encoded);
-            long hash = StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
+            long hash = content.of(DetachedRows.detach(value));
             checksum.addRouted(keyHash, hash);
             return StructuralHash.reducer(hash, salts);
         }

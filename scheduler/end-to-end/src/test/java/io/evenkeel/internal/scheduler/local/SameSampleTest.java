@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.exec.operator.RangeSource;
 import io.evenkeel.internal.format.compression.StoredFile;
@@ -13,6 +14,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
+import io.evenkeel.sort.Ordering;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
@@ -25,7 +27,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +40,7 @@ import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -181,6 +187,18 @@ class SameSampleTest {
                         .leftOuterJoin(few);
             }
         },
+        JOINED_WITH_SETS(0) {
+            @Override
+            Dataset<?> of(EngineSession session, Path files) {
+                return joined(session).map(Tagged::inAnyOrder);
+            }
+        },
+        GROUPS_OF_A_JOIN(0) {
+            @Override
+            Dataset<?> of(EngineSession session, Path files) {
+                return joined(session).groupBy(row -> row % 7).flatMap(Pair::value);
+            }
+        },
         DEALT_OUT(0) {
             @Override
             Dataset<?> of(EngineSession session, Path files) {
@@ -291,6 +309,42 @@ class SameSampleTest {
         @Override
         public Records<Long> open(Serializable split, TaskContext context) {
             return rows().open(split, context);
+        }
+    }
+
+    /** The order of its set differs each time, as that of {@code Set.of} does between JVMs. */
+    record Tagged(long id, Set<String> tags) {
+        static Tagged inAnyOrder(long id) {
+            List<String> tags = new ArrayList<>(List.of("a", "b", "c", "d"));
+            Collections.shuffle(tags);
+            return new Tagged(id, new LinkedHashSet<>(tags));
+        }
+
+        @Override
+        public String toString() {
+            return Long.toString(id);
+        }
+    }
+
+    private static Dataset<Long> joined(EngineSession session) {
+        return session.range(0, ROWS)
+                .keyBy(row -> row % 50)
+                .join(session.range(0, 50).keyBy(row -> row))
+                .map(row -> row.value().left());
+    }
+
+    @Test
+    void peersAreNumberedAlikeWhateverTheOrderOfTheirSets() {
+        assertThat(numberedPeers(1)).hasSize(ROWS).isEqualTo(numberedPeers(3));
+    }
+
+    private List<String> numberedPeers(int slots) {
+        try (TestCluster cluster = TestCluster.of(1, slots, directory)) {
+            return texts(joined(cluster.session())
+                    .map(Tagged::inAnyOrder)
+                    .window(row -> row.id() % 5, Ordering.ascending(row -> row.id() % 2))
+                    .select(WindowFunctions.rowNumber(), (row, number) -> row + ": " + number)
+                    .collect());
         }
     }
 
