@@ -44,6 +44,7 @@ class RecomputedValuesTest {
     enum Routing {
         REPARTITION,
         SALTED_JOIN,
+        SAMPLE,
         SORT,
         KEY,
         AGGREGATION,
@@ -55,6 +56,13 @@ class RecomputedValuesTest {
         Dataset<Long> keys(EngineSession session) {
             return switch (this) {
                 case REPARTITION, SALTED_JOIN -> byContent(session);
+                case SAMPLE ->
+                    session.range(0, KEYS)
+                            .keyBy(key -> key)
+                            .join(session.range(0, KEYS).keyBy(key -> key))
+                            .map(row -> Pair.of(row.key(), ROUNDING.get()))
+                            .sample(false, 1, 1)
+                            .map(Pair::key);
                 case SORT -> sums(session).sortBy(Pair::value).map(Pair::key);
                 case KEY ->
                     sums(session).keyBy(Pair::value).partitionByHash().values().map(Pair::key);
@@ -144,7 +152,7 @@ class RecomputedValuesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "KEY", "AGGREGATION", "SWAP_IN_AGGREGATION"})
+    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "SAMPLE", "KEY", "AGGREGATION", "SWAP_IN_AGGREGATION"})
     void anIteratorFailsOnlyIfRowsHaveMoved(Routing routing) {
         try (TestCluster cluster = cluster()) {
             Dataset<Long> keys = routing.keys(cluster.session());
