@@ -9,6 +9,7 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowText;
 import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.record.SetElements;
 import io.evenkeel.internal.record.TypeMapping;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,18 @@ import org.jspecify.annotations.Nullable;
 /** Converts Java objects to the immutable values that columns hold, and back. No conversion loses information. Stateless. */
 final class ColumnValues {
 
+    /** The order of a set's elements in a column. Equal sets must become equal lists, and may iterate in any order. */
+    private static final Comparator<@Nullable Object> SET_ORDER = Comparator.nullsFirst(
+            Comparator.<Object, String>comparing(element -> element.getClass().getName())
+                    .thenComparing(ColumnValues::compareIfComparable)
+                    .thenComparing(Object::toString));
+
     private ColumnValues() {}
+
+    @SuppressWarnings("unchecked") // both have the same class
+    private static int compareIfComparable(Object left, Object right) {
+        return left instanceof Comparable ? ((Comparable<Object>) left).compareTo(right) : 0;
+    }
 
     static @Nullable Object convert(Schema.Column column, @Nullable Object value) {
         return convert(column.name(), column.type(), value);
@@ -86,6 +99,9 @@ final class ColumnValues {
         ColumnType elementType = type.arguments().get(0);
         List<@Nullable Object> list = new ArrayList<>();
         elements.forEach(element -> list.add(convert(column, elementType, element)));
+        if (SetElements.areUnordered(source)) {
+            list.sort(SET_ORDER);
+        }
         return Collections.unmodifiableList(list);
     }
 

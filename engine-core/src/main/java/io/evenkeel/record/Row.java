@@ -47,7 +47,7 @@ public final class Row implements Serializable {
     }
 
     /**
-     * Returns a row with one value for each column. Collections and arrays are copied to lists, records to nested rows,
+     * Returns a row with one value for each column. Collections and arrays are copied to lists (sets in sorted order), records to nested rows,
      * and enum constants to their names.
      */
     public static Row of(Schema schema, @Nullable Object... values) {

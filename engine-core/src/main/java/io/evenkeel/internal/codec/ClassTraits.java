@@ -62,12 +62,17 @@ final class ClassTraits {
 
     /** Returns whether the class is serializable and takes part in its own Java serialization. */
     static boolean customizesSerialization(Class<?> type) {
+        return customizesWriting(type)
+                || resolvesOnRead(type)
+                || (Serializable.class.isAssignableFrom(type) && has(type, "readObject", ObjectInputStream.class));
+    }
+
+    /** Returns whether the class is serializable and decides itself what Java serialization writes. */
+    static boolean customizesWriting(Class<?> type) {
         return Serializable.class.isAssignableFrom(type)
                 && (Externalizable.class.isAssignableFrom(type)
                         || has(type, "writeObject", ObjectOutputStream.class)
-                        || has(type, "readObject", ObjectInputStream.class)
                         || has(type, "writeReplace")
-                        || has(type, "readResolve")
                         || hierarchy(type)
                                 .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
                                 .anyMatch(field -> field.getName().equals("serialPersistentFields")));

@@ -12,7 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That is the hash of the row's encoding, unless equal rows can have different encodings. A set or map is written in
  * its iteration order, which differs between JVMs for {@code Set.of} and for hash tables of enums, and a serializer writes
- * a reference where two fields happen to share an object. Such a row is hashed part by part. Confined to one thread.
+ * a reference where two fields happen to share an object. Such a row is hashed part by part, down to the objects that write themselves. Confined to one thread.
  */
 public final class ContentHash {
 
@@ -30,23 +30,19 @@ public final class ContentHash {
     /** So is one whose objects are reached again more often than this: a graph can have exponentially many paths. */
     private static final int MAX_REPEATS = 1 << 12;
 
-    /** The stored fields of a class; empty if they may not be its whole content. */
+    /** The stored fields that a class and its superclasses outside the JDK declare; empty if more belongs to its content. */
     private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
         @Override
         protected Optional<List<Field>> computeValue(Class<?> type) {
-            if (type.isArray()
-                    || type.isSynthetic()
-                    || Enum.class.isAssignableFrom(type)
-                    || ClassTraits.isOfJdk(type)
-                    || (!type.isRecord() && ClassTraits.customizesSerialization(type))
-                    || ClassTraits.hasKryoSerializer(type)
-                    || !ClassTraits.hasOnlyAccessibleFields(type)) {
-                return Optional.empty();
-            }
-            return Optional.of(ClassTraits.hierarchy(type)
+            List<Field> stored = ClassTraits.hierarchy(type)
+                    .filter(owner -> !ClassTraits.isOfJdk(owner))
                     .flatMap(owner -> ClassTraits.fields(owner).sorted(Comparator.comparing(Field::getName)))
-                    .filter(field -> !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible())
-                    .toList());
+                    .filter(field -> !Modifier.isTransient(field.getModifiers()))
+                    .toList();
+            boolean isKnown = isContainer(type) || isWrittenByFields(type);
+            return isKnown && stored.stream().allMatch(Field::trySetAccessible)
+                    ? Optional.of(stored)
+                    : Optional.empty();
         }
     };
 
@@ -75,20 +71,18 @@ public final class ContentHash {
     }
 
     private boolean isEncodedByContent(@Nullable Object value, int depth) {
-        if (value == null || ConstantClasses.isValue(value.getClass())) {
-            return true;
-        } else if (value instanceof Detachable group) {
+        if (value instanceof Detachable group) {
             return isEncodedByContent(group.detached(), depth);
-        } else if (value instanceof Set || value instanceof Map || depth == MAX_DEPTH) {
-            return false;
         }
-        Collection<?> parts = parts(value);
-        if (parts == null) {
+        Parts parts = value == null ? null : Parts.of(value);
+        if (value == null || parts == null) {
             return true;
-        } else if (codecs.forInstance(value) instanceof SerializerCodec) {
+        } else if (!parts.unordered().isEmpty()
+                || depth == MAX_DEPTH
+                || codecs.forInstance(value) instanceof SerializerCodec) {
             return false;
         }
-        for (Object part : parts) {
+        for (Object part : parts.ordered()) {
             if (!isEncodedByContent(part, depth + 1)) {
                 return false;
             }
@@ -109,7 +103,7 @@ public final class ContentHash {
             if (value instanceof Detachable group) {
                 return hash(group.detached());
             }
-            Collection<?> parts = value == null || hasGivenUp ? null : parts(value);
+            Parts parts = value == null || hasGivenUp ? null : Parts.of(value);
             if (value == null || parts == null) {
                 return hasGivenUp ? 0 : ofEncoding(value);
             }
@@ -117,56 +111,93 @@ public final class ContentHash {
             if (earlier != null && earlier >= 0) {
                 return StructuralHash.mix(earlier);
             }
-            repeats += earlier != null && !parts.isEmpty() ? 1 : 0;
+            repeats += earlier != null && parts.size() > 0 ? 1 : 0;
             hasGivenUp = depth == MAX_DEPTH || repeats > MAX_REPEATS;
             depths.put(value, depth++);
-            long hash = combine(value, parts);
+            long hash = isContainer(value.getClass()) ? parts.size() : StructuralHash.ofRecord(value.getClass());
+            for (Object part : parts.unordered()) {
+                hash += hash(part);
+            }
+            for (Object part : parts.ordered()) {
+                hash = StructuralHash.step(hash, hash(part));
+            }
             depth--;
             depths.put(value, -1);
-            return hash;
-        }
-
-        private long combine(Object value, Collection<?> parts) {
-            boolean isUnordered = value instanceof Set || value instanceof Map;
-            boolean isContainer = isUnordered || value instanceof Collection || value instanceof Map.Entry;
-            long hash = isContainer ? parts.size() : StructuralHash.ofRecord(value.getClass());
-            for (Object part : parts) {
-                hash = isUnordered ? hash + hash(part) : StructuralHash.step(hash, hash(part));
-            }
             return StructuralHash.finish(hash);
         }
     }
 
-    /** Returns the values that make up a value; null if only its encoding does. */
-    private static @Nullable Collection<?> parts(Object value) {
-        if (ConstantClasses.isValue(value.getClass())) {
-            return null;
-        } else if (value instanceof Collection<?> elements) {
-            return elements;
-        } else if (value instanceof Map<?, ?> map) {
-            return map.entrySet();
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            return Arrays.asList(entry.getKey(), entry.getValue());
-        } else if (value instanceof Object[] elements) {
-            return Arrays.asList(elements);
-        } else if (value instanceof Optional<?> optional) {
-            return optional.stream().toList();
-        } else if (value instanceof Row row) {
-            return List.of(row.schema().names().hashCode(), row.values());
+    /** The values that make up a value. */
+    private record Parts(Collection<?> ordered, Collection<?> unordered) {
+
+        /** Returns null if only its encoding shows the content of a value. */
+        static @Nullable Parts of(Object value) {
+            if (ConstantClasses.isValue(value.getClass())) {
+                return null;
+            } else if (value instanceof Object[] elements) {
+                return new Parts(Arrays.asList(elements), List.of());
+            } else if (value instanceof Optional<?> optional) {
+                return new Parts(optional.stream().toList(), List.of());
+            } else if (value instanceof Row row) {
+                return new Parts(List.of(row.schema().names().hashCode(), row.values()), List.of());
+            }
+            List<Field> fields = FIELDS.get(value.getClass()).orElse(null);
+            if (fields == null) {
+                return null;
+            }
+            List<@Nullable Object> ordered = values(value, fields);
+            if (value instanceof Record) {
+                return new Parts(ordered, List.of());
+            } else if (value instanceof Map<?, ?> map) {
+                return new Parts(ordered, entries(map));
+            } else if (value instanceof List || value instanceof Queue) {
+                ordered.addAll((Collection<?>) value);
+            } else if (value instanceof Collection<?> elements) {
+                return new Parts(ordered, elements);
+            } else if (value instanceof Map.Entry<?, ?> entry) {
+                ordered.addAll(Arrays.asList(entry.getKey(), entry.getValue()));
+            }
+            return new Parts(ordered, List.of());
         }
-        return FIELDS.get(value.getClass()).map(fields -> values(value, fields)).orElse(null);
+
+        /** The entries of a map may refer to each other and to the map. */
+        private static List<Object> entries(Map<?, ?> map) {
+            List<Object> entries = new ArrayList<>(map.size());
+            map.forEach((key, value) -> entries.add(Arrays.asList(key, value)));
+            return entries;
+        }
+
+        private static List<@Nullable Object> values(Object owner, List<Field> fields) {
+            List<@Nullable Object> values = new ArrayList<>(fields.size());
+            try {
+                for (Field field : fields) {
+                    values.add(field.get(owner));
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("a field of " + owner.getClass() + " can't be read", e);
+            }
+            return values;
+        }
+
+        int size() {
+            return ordered.size() + unordered.size();
+        }
     }
 
-    private static List<@Nullable Object> values(Object owner, List<Field> fields) {
-        List<@Nullable Object> values = new ArrayList<>(fields.size());
-        try {
-            for (Field field : fields) {
-                values.add(field.get(owner));
-            }
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("a field of " + owner.getClass() + " can't be read", e);
-        }
-        return values;
+    private static boolean isContainer(Class<?> type) {
+        return Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type)
+                || Map.Entry.class.isAssignableFrom(type);
+    }
+
+    private static boolean isWrittenByFields(Class<?> type) {
+        return type.isRecord()
+                || !(type.isArray()
+                        || type.isSynthetic()
+                        || ClassTraits.isOfJdk(type)
+                        || !ClassTraits.hasOnlyAccessibleFields(type)
+                        || ClassTraits.customizesWriting(type)
+                        || ClassTraits.hasKryoSerializer(type));
     }
 
     @SuppressWarnings("NullAway") // the tagged codec takes null

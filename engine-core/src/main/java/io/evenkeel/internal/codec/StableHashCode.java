@@ -2,7 +2,11 @@ package io.evenkeel.internal.codec;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Type;
 import java.math.MathContext;
+import java.text.AttributedCharacterIterator;
+import java.time.Period;
+import java.time.chrono.ChronoPeriod;
 import java.time.chrono.Chronology;
 import java.util.Arrays;
 import java.util.Currency;
@@ -35,6 +39,15 @@ final class StableHashCode {
                     : hasher;
         }
     };
+
+    /** The types of the JDK whose own hash codes depend on an identity, and whose text shows their content. */
+    private static final List<Class<?>> HASHED_BY_TEXT = List.of(
+            MathContext.class,
+            ChronoPeriod.class,
+            MethodType.class,
+            Type.class,
+            AttributedCharacterIterator.Attribute.class,
+            Character.Subset.class);
 
     private StableHashCode() {}
 
@@ -126,8 +139,10 @@ final class StableHashCode {
             return value -> ((Class<?>) value).getName().hashCode();
         } else if (type == Currency.class) {
             return value -> ((Currency) value).getCurrencyCode().hashCode();
-        } else if (type == MathContext.class) {
-            return value -> value.toString().hashCode(); // its own hashes the rounding mode
+        } else if (ClassFiles.isJdk(type)
+                && type != Period.class
+                && HASHED_BY_TEXT.stream().anyMatch(listed -> listed.isAssignableFrom(type))) {
+            return value -> value.toString().hashCode();
         } else if (Chronology.class.isAssignableFrom(type) && ClassFiles.isJdk(type)) {
             return value -> ((Chronology) value).getId().hashCode(); // its own hashes the class
         } else if (type == Optional.class) {

@@ -37,10 +37,9 @@ public record DeclaredValue(Property property, Object value) {
         }
         List<ColumnType> arguments = type.arguments();
         if (declared instanceof ValueType.ListOf list && type.javaClass() == List.class) {
-            return ((List<?>) part)
-                    .stream()
-                            .map(element -> forColumn(element, list.element(), arguments.get(0)))
-                            .toList();
+            List<@Nullable Object> elements = SetElements.listFor(part);
+            ((List<?>) part).forEach(element -> elements.add(forColumn(element, list.element(), arguments.get(0))));
+            return elements;
         } else if (declared instanceof ValueType.MapOf map && type.javaClass() == Map.class) {
             Map<?, ?> given = (Map<?, ?>) part;
             Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();

@@ -3,7 +3,13 @@ package io.evenkeel.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.config.Configuration;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +46,26 @@ class ContentHashTest {
         }
     }
 
+    static final class Basket extends ArrayList<String> {
+        final Object owner;
+
+        Basket(Object owner) {
+            this.owner = owner;
+        }
+    }
+
+    static final class Validated implements Serializable {
+        final Set<String> tags;
+
+        Validated(Set<String> tags) {
+            this.tags = tags;
+        }
+
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            in.defaultReadObject();
+        }
+    }
+
     static Stream<Function<Set<String>, Object>> holders() {
         return Stream.of(
                 tags -> tags,
@@ -50,7 +76,11 @@ class ContentHashTest {
                 tags -> Set.of(tags),
                 ContentHashTest::lengths,
                 tags -> Map.entry(1, tags),
+                tags -> lengths(tags).values(),
+                tags -> Row.of(Schema.of().with("lengths", ColumnType.ANY), lengths(tags)),
                 Node::new,
+                Basket::new,
+                Validated::new,
                 tags -> {
                     Node parent = new Node("parent");
                     Node child = new Node(tags);
@@ -75,7 +105,7 @@ class ContentHashTest {
     void dependsOnTheElementsOfASetButNotOnTheirOrder(Function<Set<String>, Object> holder) {
         assertThat(hash.of(holder.apply(inOrder("a", "bb", "ccc"))))
                 .isEqualTo(hash.of(holder.apply(inOrder("ccc", "a", "bb"))))
-                .isNotEqualTo(hash.of(holder.apply(inOrder("a", "bb", "ddd"))))
+                .isNotEqualTo(hash.of(holder.apply(inOrder("a", "bb", "dddd"))))
                 .isNotEqualTo(hash.of(holder.apply(inOrder("a", "bb"))));
     }
 

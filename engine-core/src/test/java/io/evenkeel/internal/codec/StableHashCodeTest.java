@@ -2,10 +2,14 @@ package io.evenkeel.internal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.text.DateFormat;
 import java.time.DayOfWeek;
+import java.time.Period;
 import java.time.chrono.IsoChronology;
+import java.time.chrono.JapaneseChronology;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Currency;
@@ -166,6 +170,13 @@ class StableHashCodeTest {
                 .isEqualTo(Unbounded.class.getName().hashCode());
         assertThat(StableHashCode.of(IsoChronology.INSTANCE)).isEqualTo("ISO".hashCode());
         assertThat(StableHashCode.of(MathContext.DECIMAL32)).isEqualTo("precision=7 roundingMode=HALF_EVEN".hashCode());
+        assertThat(StableHashCode.of(JapaneseChronology.INSTANCE.period(1, 2, 3)))
+                .isEqualTo("Japanese P1Y2M3D".hashCode());
+        assertThat(StableHashCode.of(MethodType.methodType(String.class))).isEqualTo("()String".hashCode());
+        assertThat(StableHashCode.of(DateFormat.Field.YEAR))
+                .isEqualTo(DateFormat.Field.YEAR.toString().hashCode());
+        assertThat(StableHashCode.of(Period.ofDays(3)))
+                .isEqualTo(Period.ofDays(3).hashCode());
     }
 
     @Test

@@ -2,15 +2,16 @@ package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,14 @@ final class ContentOrder {
     /** Null if the encodings of the values suffice. */
     private final @Nullable ContentHash decoded;
 
-    ContentOrder(RowType pairType, CodecRegistry codecs) {
-        this.decoded = ContentHash.isEncodedByContent(pairType.parts().get(1)) ? null : new ContentHash(codecs);
+    private final RowType pairType;
+    private final RoutingChecksum checksum;
+
+    ContentOrder(RowType pairType, TaskContext context) {
+        this.pairType = pairType;
+        this.checksum = RoutingChecksum.of(context);
+        this.decoded =
+                ContentHash.isEncodedByContent(pairType.parts().get(1)) ? null : new ContentHash(context.codecs());
     }
 
     /** Returns the position of a value in the order. */
@@ -39,7 +46,7 @@ final class ContentOrder {
     }
 
     /** Reads and closes the pairs, and returns them in the order. The caller closes the result. */
-    BatchSource sort(BatchSource pairs, RowType pairType, SpillContext spills) throws IOException {
+    BatchSource sort(BatchSource pairs, SpillContext spills) throws IOException {
         Sorter sorter = new Sorter(spills, SortOrder.natural(RowType.LONG, false), pairType);
         try (pairs) {
             Batch hashes = new Batch(RowType.LONG);
@@ -48,6 +55,7 @@ final class ContentOrder {
                 long[] words = hashes.column(0).open(batch.size());
                 for (int row = 0; row < batch.size(); row++) {
                     words[row] = of(values, row);
+                    checksum.addRouted(0, words[row]); // if a recomputed row differs, peers trade their numbers
                 }
                 hashes.size(batch.size());
                 sorter.add(hashes, batch);

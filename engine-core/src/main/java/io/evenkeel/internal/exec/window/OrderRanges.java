@@ -86,7 +86,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             this.checksum = RoutingChecksum.of(inputs.context());
             this.pairs = new Batch(inputs.pairType(0));
             this.values = pairs.values();
-            this.content = new ContentOrder(pairs.rowType(), inputs.context().codecs());
+            this.content = new ContentOrder(pairs.rowType(), inputs.context());
             this.decoder = new RowDecoder(values.rowType());
             this.firstPosition = (long) part.index() << POSITION_BITS;
             this.input = inputs.batches(0);

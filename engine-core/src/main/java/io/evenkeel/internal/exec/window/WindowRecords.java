@@ -56,9 +56,7 @@ public final class WindowRecords implements Records<Object> {
                 inputs,
                 input,
                 spec.ordersPeersByContent()
-                        ? new ContentOrder(
-                                        inputs.pairType(input), inputs.context().codecs())
-                                .sort(pairs, inputs.pairType(input), inputs.spills())
+                        ? new ContentOrder(inputs.pairType(input), inputs.context()).sort(pairs, inputs.spills())
                         : pairs);
     }
 

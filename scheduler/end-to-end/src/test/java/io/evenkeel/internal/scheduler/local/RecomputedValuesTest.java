@@ -9,9 +9,11 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
+import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.Pair;
+import io.evenkeel.sort.Ordering;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ class RecomputedValuesTest {
         REPARTITION,
         SALTED_JOIN,
         SAMPLE,
+        ROW_NUMBERS,
         SORT,
         KEY,
         AGGREGATION,
@@ -56,13 +59,15 @@ class RecomputedValuesTest {
         Dataset<Long> keys(EngineSession session) {
             return switch (this) {
                 case REPARTITION, SALTED_JOIN -> byContent(session);
-                case SAMPLE ->
-                    session.range(0, KEYS)
-                            .keyBy(key -> key)
-                            .join(session.range(0, KEYS).keyBy(key -> key))
-                            .map(row -> Pair.of(row.key(), ROUNDING.get()))
-                            .sample(false, 1, 1)
-                            .map(Pair::key);
+                case SAMPLE -> joined(session).sample(false, 1, 1).map(Pair::key);
+                case ROW_NUMBERS ->
+                    joined(session)
+                            .window(row -> row.key() % 8, Ordering.ascending(row -> 0))
+                            .select(WindowFunctions.rowNumber(), (row, number) -> Pair.of(number, row.key()))
+                            .keyBy(Pair::key)
+                            .partitionByHash()
+                            .values()
+                            .map(Pair::value);
                 case SORT -> sums(session).sortBy(Pair::value).map(Pair::key);
                 case KEY ->
                     sums(session).keyBy(Pair::value).partitionByHash().values().map(Pair::key);
@@ -97,6 +102,14 @@ class RecomputedValuesTest {
                     : sums.repartition(4);
             return moved.map(Pair::value);
         }
+    }
+
+    /** Returns rows without a deterministic order, whose content depends on {@link #ROUNDING}. */
+    private static Dataset<Pair<Long, Long>> joined(EngineSession session) {
+        return session.range(0, KEYS)
+                .keyBy(key -> key)
+                .join(session.range(0, KEYS).keyBy(key -> key))
+                .map(row -> Pair.of(row.key(), ROUNDING.get()));
     }
 
     /** Returns another sum for each key, whose last digit depends on {@link #ROUNDING}. */
@@ -152,7 +165,9 @@ class RecomputedValuesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "SAMPLE", "KEY", "AGGREGATION", "SWAP_IN_AGGREGATION"})
+    @EnumSource(
+            names = {"REPARTITION", "SALTED_JOIN", "SAMPLE", "ROW_NUMBERS", "KEY", "AGGREGATION", "SWAP_IN_AGGREGATION"
+            })
     void anIteratorFailsOnlyIfRowsHaveMoved(Routing routing) {
         try (TestCluster cluster = cluster()) {
             Dataset<Long> keys = routing.keys(cluster.session());

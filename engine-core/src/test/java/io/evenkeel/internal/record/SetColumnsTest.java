@@ -1,0 +1,74 @@
+package io.evenkeel.internal.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Equal sets become equal lists in a row, in whichever order they iterate. */
+class SetColumnsTest {
+
+    private static final Schema ANY = Schema.of().with("value", ColumnType.ANY);
+
+    record Tag(String name) {}
+
+    record User(Set<Integer> scores, Set<Tag> tags) {}
+
+    private static Row rowOfSet(@Nullable Object... elements) {
+        return Row.of(ANY, new LinkedHashSet<>(Arrays.asList(elements)));
+    }
+
+    @Test
+    void equalRecordsBecomeEqualRows() {
+        Row one = Row.from(new User(
+                new LinkedHashSet<>(List.of(10, 2, 1)), new LinkedHashSet<>(List.of(new Tag("b"), new Tag("a")))));
+        Row other = Row.from(new User(
+                new LinkedHashSet<>(List.of(2, 1, 10)), new LinkedHashSet<>(List.of(new Tag("a"), new Tag("b")))));
+
+        assertThat(one).isEqualTo(other);
+        assertThat(one.get("scores")).isEqualTo(List.of(1, 2, 10));
+    }
+
+    public static class Label {
+        public String text = "";
+
+        static Label of(String text) {
+            Label label = new Label();
+            label.text = text;
+            return label;
+        }
+    }
+
+    record Labelled(Set<Label> labels) {}
+
+    @Test
+    void elementsMayBeOfAClassThatIsNotFinal() {
+        Label one = Label.of("a");
+        Label other = Label.of("b");
+
+        assertThat(Row.from(new Labelled(new LinkedHashSet<>(List.of(one, other)))))
+                .isEqualTo(Row.from(new Labelled(new LinkedHashSet<>(List.of(other, one)))));
+    }
+
+    @Test
+    void elementsMayBeNullOrOfSeveralClasses() {
+        assertThat(rowOfSet("a", null, 1L, List.of(2))).isEqualTo(rowOfSet(List.of(2), 1L, "a", null));
+    }
+
+    @Test
+    void aSortedSetKeepsItsOrder() {
+        Set<String> descending = new TreeSet<>(Comparator.reverseOrder());
+        descending.addAll(List.of("a", "b"));
+
+        assertThat(Row.of(ANY, descending).get("value")).isEqualTo(List.of("b", "a"));
+    }
+}
