@@ -42,14 +42,6 @@ public abstract class ColumnWriter {
      */
     public abstract long write(@Nullable Object value, int position);
 
-    /**
-     * Writes the null flag of a value if it has one, and returns the writer that must {@link #write} the rest. A caller
-     * with call sites of its own lets the JIT inline that writer, which it can't in code that all columns share.
-     */
-    public ColumnWriter flag(@Nullable Object value, int position) {
-        return this;
-    }
-
     /** Writes a primitive record component, as the word that {@link Vector} stores. */
     public void writeWord(long word, int position) {
         throw new IllegalStateException("not a primitive column");
@@ -208,16 +200,8 @@ public abstract class ColumnWriter {
                 writeAbsent(position);
                 return 0;
             }
-            return flag(value, position).write(value, position);
-        }
-
-        @Override
-        public ColumnWriter flag(@Nullable Object value, int position) {
-            if (value == null) {
-                return this;
-            }
             writeWord(1, position);
-            return present;
+            return present.write(value, position);
         }
 
         @Override

@@ -47,12 +47,6 @@ public abstract class RecordSplitter {
                     code.visitVarInsn(Opcodes.ILOAD, 3);
                     code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, WRITER, "writeWord", "(JI)V", false);
                 } else {
-                    code.visitInsn(Opcodes.DUP);
-                    code.visitVarInsn(Opcodes.ASTORE, 4);
-                    code.visitVarInsn(Opcodes.ILOAD, 3);
-                    code.visitMethodInsn(
-                            Opcodes.INVOKEVIRTUAL, WRITER, "flag", "(Ljava/lang/Object;I)L" + WRITER + ';', false);
-                    code.visitVarInsn(Opcodes.ALOAD, 4);
                     code.visitVarInsn(Opcodes.ILOAD, 3);
                     code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, WRITER, "write", "(Ljava/lang/Object;I)J", false);
                     code.visitInsn(Opcodes.LADD);
