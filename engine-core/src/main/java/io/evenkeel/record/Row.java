@@ -47,8 +47,8 @@ public final class Row implements Serializable {
     }
 
     /**
-     * Returns a row with one value for each column. Collections and arrays are copied to lists (sets in sorted order), records to nested rows,
-     * and enum constants to their names.
+     * Returns a row with one value for each column. Collections and arrays are copied to lists, records to nested rows,
+     * and enum constants to their names. The elements of a set are sorted, unless it is a {@code SortedSet}.
      */
     public static Row of(Schema schema, @Nullable Object... values) {
         if (values.length != schema.size()) {

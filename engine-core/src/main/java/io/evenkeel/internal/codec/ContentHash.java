@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codec;
 
 import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A hash that identifies a row by its content on every JVM, also if its class cannot be a key.
  *
  * <p>That is the hash of the row's encoding, unless equal rows can have different encodings. A set or map is written in
- * its iteration order, which differs between JVMs for {@code Set.of} and for hash tables of enums, and a serializer writes
- * a reference where two fields happen to share an object. Such a row is hashed part by part, down to the objects that write themselves. Confined to one thread.
+ * its iteration order, which differs between JVMs for {@code Set.of} and for hash tables of enums, and a serializer
+ * writes a reference where two fields happen to share an object. Such a row is hashed part by part, down to the objects
+ * that write themselves. Confined to one thread.
  */
 public final class ContentHash {
 
@@ -30,7 +32,7 @@ public final class ContentHash {
     /** So is one whose objects are reached again more often than this: a graph can have exponentially many paths. */
     private static final int MAX_REPEATS = 1 << 12;
 
-    /** The stored fields that a class and its superclasses outside the JDK declare; empty if more belongs to its content. */
+    /** The stored fields of a class that are declared outside the JDK; empty if more belongs to its content. */
     private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
         @Override
         protected Optional<List<Field>> computeValue(Class<?> type) {
@@ -43,6 +45,17 @@ public final class ContentHash {
             return isKnown && stored.stream().allMatch(Field::trySetAccessible)
                     ? Optional.of(stored)
                     : Optional.empty();
+        }
+    };
+
+    /** Whether a class is a scalar or a record of scalars, whose parts need not be examined. */
+    private static final ClassValue<Boolean> IS_FLAT = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.isRecord()
+                    ? Arrays.stream(type.getRecordComponents())
+                            .allMatch(component -> RecordConstructors.isScalar(component.getType()))
+                    : RecordConstructors.isScalar(type);
         }
     };
 
@@ -71,15 +84,19 @@ public final class ContentHash {
     }
 
     private boolean isEncodedByContent(@Nullable Object value, int depth) {
-        if (value instanceof Detachable group) {
+        if (value == null || IS_FLAT.get(value.getClass())) {
+            return true;
+        } else if (depth == MAX_DEPTH) {
+            return false;
+        } else if (value instanceof Pair<?, ?> pair) {
+            return isEncodedByContent(pair.key(), depth + 1) && isEncodedByContent(pair.value(), depth + 1);
+        } else if (value instanceof Detachable group) {
             return isEncodedByContent(group.detached(), depth);
         }
-        Parts parts = value == null ? null : Parts.of(value);
-        if (value == null || parts == null) {
+        Parts parts = Parts.of(value);
+        if (parts == null) {
             return true;
-        } else if (!parts.unordered().isEmpty()
-                || depth == MAX_DEPTH
-                || codecs.forInstance(value) instanceof SerializerCodec) {
+        } else if (!parts.unordered().isEmpty() || codecs.forInstance(value) instanceof SerializerCodec) {
             return false;
         }
         for (Object part : parts.ordered()) {
@@ -191,13 +208,13 @@ public final class ContentHash {
     }
 
     private static boolean isWrittenByFields(Class<?> type) {
+        if (type.isArray() || type.isSynthetic() || ClassTraits.isOfJdk(type)) {
+            return false;
+        }
         return type.isRecord()
-                || !(type.isArray()
-                        || type.isSynthetic()
-                        || ClassTraits.isOfJdk(type)
-                        || !ClassTraits.hasOnlyAccessibleFields(type)
-                        || ClassTraits.customizesWriting(type)
-                        || ClassTraits.hasKryoSerializer(type));
+                || (ClassTraits.hasOnlyAccessibleFields(type)
+                        && !ClassTraits.customizesWriting(type)
+                        && !ClassTraits.hasKryoSerializer(type));
     }
 
     @SuppressWarnings("NullAway") // the tagged codec takes null

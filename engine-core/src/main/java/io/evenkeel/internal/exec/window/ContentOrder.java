@@ -16,8 +16,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders pairs by the hash of the content of their values. This gives peers a reproducible order if they arrive in an arbitrary
- * one. Confined to the task's thread.
+ * Orders pairs by the hash of the content of their values. This gives peers a reproducible order if they arrive in an
+ * arbitrary one. Confined to the task's thread.
  */
 final class ContentOrder {
     private final ByteWriter encoded = new ByteWriter(0);
