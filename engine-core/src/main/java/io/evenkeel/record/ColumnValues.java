@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,18 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts Java objects to the immutable values that columns hold, and back. No conversion loses information. Stateless. */
 final class ColumnValues {
 
-    /** The order of a set's elements in a column. Equal sets must become equal lists, and may iterate in any order. */
-    private static final Comparator<@Nullable Object> SET_ORDER = Comparator.nullsFirst(
-            Comparator.<Object, String>comparing(element -> element.getClass().getName())
-                    .thenComparing(ColumnValues::compareIfComparable)
-                    .thenComparing(Object::toString));
-
     private ColumnValues() {}
-
-    @SuppressWarnings("unchecked") // both have the same class
-    private static int compareIfComparable(Object left, Object right) {
-        return left instanceof Comparable ? ((Comparable<Object>) left).compareTo(right) : 0;
-    }
 
     static @Nullable Object convert(Schema.Column column, @Nullable Object value) {
         return convert(column.name(), column.type(), value);
@@ -100,7 +88,7 @@ final class ColumnValues {
         List<@Nullable Object> list = new ArrayList<>();
         elements.forEach(element -> list.add(convert(column, elementType, element)));
         if (SetElements.areUnordered(source)) {
-            list.sort(SET_ORDER);
+            list.sort(SetOrder.ELEMENTS);
         }
         return Collections.unmodifiableList(list);
     }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +66,29 @@ class SetColumnsTest {
     @Test
     void elementsMayBeNullOrOfSeveralClasses() {
         assertThat(rowOfSet("a", null, 1L, List.of(2))).isEqualTo(rowOfSet(List.of(2), 1L, "a", null));
+    }
+
+    @Test
+    void nestedMapsAndBytesAreOrderedByTheirContent() {
+        Map<String, Integer> ascending = new TreeMap<>(Map.of("a", 1, "z", 1));
+        Map<String, Integer> descending = new TreeMap<>(ascending).descendingMap();
+        Map<String, Integer> between = Map.of("m", 1);
+        Object[] bytes = IntStream.range(0, 20)
+                .mapToObj(i -> List.of(new byte[] {(byte) i}))
+                .toArray();
+
+        assertThat(rowOfSet(ascending, between)).isEqualTo(rowOfSet(descending, between));
+        assertThat(rowOfSet(bytes)).isEqualTo(rowOfSet(Set.of(bytes).toArray()));
+    }
+
+    @Test
+    void elementsThatPrintOrCompareAlikeAreOrderedToo() {
+        List<String> one = List.of("a, b", "c");
+        List<String> other = List.of("a", "b, c");
+        BigDecimal tenths = new BigDecimal("1.0");
+        BigDecimal hundredths = new BigDecimal("1.00");
+
+        assertThat(rowOfSet(one, other, tenths, hundredths)).isEqualTo(rowOfSet(hundredths, tenths, other, one));
     }
 
     @Test
