@@ -17,6 +17,9 @@ import io.evenkeel.stats.TaskMetrics;
 /** A task that no scheduler runs: says what a test wants and keeps what was counted. */
 public final class RecordedTask implements TaskContext {
 
+    /** Shared as on an executor, since each registry generates its own classes for the JIT to compile. */
+    private static final CodecRegistry DEFAULT_CODECS = codecsFor(Configuration.empty());
+
     private final TaskAttemptId attempt;
     private final CodecRegistry codecs;
     private final TaskCounters counters = new TaskCounters();
@@ -24,13 +27,21 @@ public final class RecordedTask implements TaskContext {
     private boolean cancelled;
 
     public RecordedTask(int partition, int attempt) {
-        this(partition, attempt, Configuration.empty());
+        this(partition, attempt, DEFAULT_CODECS);
     }
 
     public RecordedTask(int partition, int attempt, Configuration configuration) {
-        codecs = new CodecRegistry(RecordedTask.class.getClassLoader(), CodecSettings.from(configuration));
+        this(partition, attempt, codecsFor(configuration));
+    }
+
+    private RecordedTask(int partition, int attempt, CodecRegistry codecs) {
+        this.codecs = codecs;
         this.attempt = new TaskAttemptId(
                 new StageId(3), new StageAttempt(0), new PartitionIndex(partition), new AttemptNumber(attempt));
+    }
+
+    private static CodecRegistry codecsFor(Configuration configuration) {
+        return new CodecRegistry(RecordedTask.class.getClassLoader(), CodecSettings.from(configuration));
     }
 
     public RecordedTask denyCommit() {
