@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts Java objects to the immutable values that columns hold, and back. No conversion loses information. Stateless. */
+/** Converts Java objects to the immutable values that columns hold, and back. No value is rounded or truncated. Stateless. */
 final class ColumnValues {
 
     private ColumnValues() {}

@@ -50,7 +50,7 @@ final class CollectionMappings {
                         type,
                         stored,
                         new TypeMapping.Conversion(
-                                value -> copy(value, SetElements.listFor(value), element::toStored),
+                                value -> copy(value, SetElements.listFor(type, value), element::toStored),
                                 value -> {
                                     Collection<@Nullable Object> read = copy(value, empty.get(), element::fromStored);
                                     return isMutable ? read : unmodifiable(type, read);

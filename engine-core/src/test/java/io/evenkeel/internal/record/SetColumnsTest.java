@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -89,6 +90,24 @@ class SetColumnsTest {
         BigDecimal hundredths = new BigDecimal("1.00");
 
         assertThat(rowOfSet(one, other, tenths, hundredths)).isEqualTo(rowOfSet(hundredths, tenths, other, one));
+    }
+
+    enum Day {
+        MONDAY,
+        FRIDAY
+    }
+
+    record Days(Set<Day> any, SortedSet<Day> sorted, LinkedHashSet<Day> linked) {}
+
+    @Test
+    void theDeclaredTypeDecidesWhetherTheOrderIsKept() {
+        SortedSet<Day> days = new TreeSet<>(List.of(Day.MONDAY, Day.FRIDAY));
+
+        Row row = Row.from(new Days(days, days, new LinkedHashSet<>(days)));
+
+        assertThat(row.values())
+                .containsExactly(List.of("FRIDAY", "MONDAY"), List.of("MONDAY", "FRIDAY"), List.of("MONDAY", "FRIDAY"));
+        assertThat(Row.from(row.to(Days.class))).isEqualTo(row);
     }
 
     @Test
