@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -42,11 +41,12 @@ public final class SampleOrigins {
     public static Identity identity(PlanNode rows, Predicate<CacheNode> isCached) {
         Identity weakest = Identity.KNOWN;
         List<PlanNode> origins = of(rows);
+        if (origins.stream().anyMatch(origin -> hasUniqueKeys(origin) && hasUnorderedGroups(origin))
+                && expands(rows, origins)) {
+            return Identity.LOST;
+        }
         for (PlanNode origin : origins) {
             if (hasUniqueKeys(origin)) {
-                if (hasUnorderedGroups(origin) && expands(rows, origins)) {
-                    return Identity.LOST;
-                }
                 continue;
             }
             if (!keepsOrder(origin)) {
@@ -64,7 +64,7 @@ public final class SampleOrigins {
 
     /** Returns whether the values of a node's groups are in an order that depends on the number of partitions. */
     private static boolean hasUnorderedGroups(PlanNode node) {
-        return reducer(node)
+        return ReduceNode.operatorOf(node)
                         .filter(operator -> !(operator instanceof ReduceOperator.Aggregate))
                         .isPresent()
                 && node.inputs().stream().anyMatch(input -> !keepsOrder(input) && !ValueRouting.isByContent(input));
@@ -99,20 +99,11 @@ public final class SampleOrigins {
 
     /** Returns whether the rows are pairs with unique keys. */
     static boolean hasUniqueKeys(PlanNode node) {
-        return reducer(node)
+        return ReduceNode.operatorOf(node)
                 .filter(operator -> operator instanceof ReduceOperator.Aggregate
                         || operator instanceof ReduceOperator.Group
                         || operator instanceof ReduceOperator.Cogroup)
                 .isPresent();
-    }
-
-    private static Optional<ReduceOperator> reducer(PlanNode node) {
-        if (node instanceof ReduceNode reduce) {
-            return Optional.of(reduce.operator());
-        }
-        return node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace reduce
-                ? Optional.of(reduce.operator())
-                : Optional.empty();
     }
 
     /** Returns whether the row order is independent of the number of partitions, as it is for sources and sorts. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.plan;
 
 import io.evenkeel.id.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** The reduce side of one exchange, or of several with the same partitioning. */
 public final class ReduceNode extends PlanNode {
@@ -26,6 +27,16 @@ public final class ReduceNode extends PlanNode {
     private static Determinism promise(List<ExchangeNode> exchanges, ReduceOperator operator) {
         return weakest(exchanges)
                 .and(operator.traits().orderDependsOnMemory() ? Determinism.UNORDERED : Determinism.DETERMINATE);
+    }
+
+    /** Returns the operator of a node that reduces its inputs, either after exchanges or in place. */
+    public static Optional<ReduceOperator> operatorOf(PlanNode node) {
+        if (node instanceof ReduceNode reduce) {
+            return Optional.of(reduce.operator());
+        }
+        return node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace reduce
+                ? Optional.of(reduce.operator())
+                : Optional.empty();
     }
 
     public List<ExchangeNode> exchanges() {

@@ -73,12 +73,9 @@ public final class ValueRouting {
     }
 
     private static boolean computesFromOrder(PlanNode node) {
-        if (node instanceof ReduceNode reduce) {
-            return computesFromOrder(reduce.operator(), node);
-        }
-        return node instanceof MergeNode merge
-                && merge.operator() instanceof MergeOperator.ReduceInPlace inPlace
-                && computesFromOrder(inPlace.operator(), node);
+        return ReduceNode.operatorOf(node)
+                .filter(operator -> computesFromOrder(operator, node))
+                .isPresent();
     }
 
     private static boolean computesFromOrder(ReduceOperator operator, PlanNode node) {
