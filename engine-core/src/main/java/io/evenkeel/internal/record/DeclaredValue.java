@@ -9,21 +9,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a property that may contain instances of subclasses, on its way into a column. As in files, the declared class
- * determines the fields of a nested row. A property that only a subclass has is kept if the column has a field for it. Immutable.
+ * The value of a property whose nested rows cannot be described by their own classes, on its way into a column. As in files, the
+ * declared type determines the fields of a nested row. A property that only a subclass has is kept if the column has a field for it. Immutable.
  */
 public record DeclaredValue(Property property, Object value) {
 
-    /** Returns whether a type leaves room for subclasses. A final class is examined when its own properties are read. */
-    static boolean allowsSubclasses(ValueType type) {
+    /**
+     * Returns whether a type leaves room for subclasses, or has a type argument that converts values, as a set does. A
+     * final class is examined when its own properties are read.
+     */
+    static boolean isNeededFor(ValueType type) {
         if (type instanceof ValueType.ListOf list) {
-            return allowsSubclasses(list.element());
+            return isNeededFor(list.element());
         } else if (type instanceof ValueType.MapOf map) {
-            return allowsSubclasses(map.key()) || allowsSubclasses(map.value());
+            return isNeededFor(map.key()) || isNeededFor(map.value());
         }
         return type instanceof ValueType.Row row
                 && (!Modifier.isFinal(row.javaClass().getModifiers())
-                        || row.arguments().values().stream().anyMatch(argument -> allowsSubclasses(argument.stored())));
+                        || row.arguments().values().stream()
+                                .anyMatch(argument -> !argument.isIdentity() || isNeededFor(argument.stored())));
     }
 
     /** Returns the value for a column of a type. Nested rows become maps of their fields. */
@@ -32,7 +36,7 @@ public record DeclaredValue(Property property, Object value) {
     }
 
     private @Nullable Object forColumn(@Nullable Object part, ValueType declared, ColumnType type) {
-        if (part == null || !allowsSubclasses(declared)) {
+        if (part == null || !isNeededFor(declared)) {
             return part;
         }
         List<ColumnType> arguments = type.arguments();

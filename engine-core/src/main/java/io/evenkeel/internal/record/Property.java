@@ -39,7 +39,7 @@ public final class Property {
     private final TypeMapping mapping;
     private final String column;
 
-    /** The nested classes that were asked for; null if its type allows no subclasses. Generic ones are slow to describe. */
+    /** The nested classes that were asked for; null if it needs no {@link DeclaredValue}. Generic ones are slow to describe. */
     private final @Nullable Map<ValueType.Row, RowClass> nestedClasses;
 
     /** How a property is accessed. It has a field or a getter; all members are accessible. */
@@ -75,7 +75,7 @@ public final class Property {
         this.schema = null;
         this.index = -1;
         this.mapping = mapping;
-        this.nestedClasses = DeclaredValue.allowsSubclasses(mapping.stored()) ? new ConcurrentHashMap<>() : null;
+        this.nestedClasses = DeclaredValue.isNeededFor(mapping.stored()) ? new ConcurrentHashMap<>() : null;
         this.column = Optional.ofNullable(component == null ? null : component.getAnnotation(ColumnName.class))
                 .or(() -> members.annotation(ColumnName.class))
                 .map(ColumnName::value)

@@ -110,6 +110,33 @@ class SetColumnsTest {
         assertThat(Row.from(row.to(Days.class))).isEqualTo(row);
     }
 
+    record Box<V>(V content) {}
+
+    record Boxes(Box<Set<Day>> any, List<Box<Box<LinkedHashSet<Day>>>> linked) {}
+
+    @Test
+    void theTypeMayBeDeclaredByATypeArgument() {
+        SortedSet<Day> days = new TreeSet<>(List.of(Day.MONDAY, Day.FRIDAY));
+
+        Boxes read = Row.from(new Boxes(new Box<>(days), List.of(new Box<>(new Box<>(new LinkedHashSet<>(days))))))
+                .to(Boxes.class);
+
+        assertThat(read.any().content()).containsExactly(Day.FRIDAY, Day.MONDAY);
+        assertThat(read.linked().get(0).content().content()).containsExactly(Day.MONDAY, Day.FRIDAY);
+    }
+
+    record Point(int x, int y) {}
+
+    record Flipped(int y, int x) {}
+
+    @Test
+    void structsAreOrderedByTheirFieldsInTheOrderOfTheNames() {
+        Schema points = Schema.of().with("value", ColumnType.list(ColumnType.struct(Schema.of(Point.class))));
+        Row flipped = rowOfSet(new Flipped(1, 2), new Flipped(2, 1));
+
+        assertThat(Row.of(points, flipped.get("value"))).isEqualTo(rowOfSet(new Point(2, 1), new Point(1, 2)));
+    }
+
     @Test
     void aSortedSetKeepsItsOrder() {
         Set<String> descending = new TreeSet<>(Comparator.reverseOrder());
