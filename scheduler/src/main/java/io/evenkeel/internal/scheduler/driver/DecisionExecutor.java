@@ -61,7 +61,6 @@ final class DecisionExecutor {
     private final Map<TaskAttemptId, CompletableFuture<Boolean>> commits = new HashMap<>();
     private final Map<TaskAttemptId, EncodedRows> answers = new HashMap<>();
     private final Map<TaskAttemptId, JobId> launchedFor = new HashMap<>();
-    private final Map<StageId, Integer> tasksOf = new HashMap<>();
     private final Map<TaskAttemptId, FailedAttempt> failures = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<TaskAttemptId, FailedAttempt> eldest) {
@@ -117,7 +116,6 @@ final class DecisionExecutor {
         jobs.put(job.id(), job);
         int tasks = 0;
         for (PlannedStage stage : plan.stages()) {
-            tasksOf.put(stage.spec().id(), stage.spec().tasks());
             if (stage.isAhead()) {
                 continue;
             }
@@ -284,7 +282,6 @@ final class DecisionExecutor {
         }
         accumulations.stageEnded(job.resultStage());
         stages.remove(job.resultStage());
-        tasksOf.remove(job.resultStage());
         events.publish(new EngineEvent.JobEnded(id, error, System.nanoTime() - job.startNanos()), detail);
         job.tell(news);
         if (jobs.isEmpty()) {
@@ -328,7 +325,7 @@ final class DecisionExecutor {
             events.publish(new EngineEvent.StageEnded(
                     ended.stage(), ended.attempt(), isGood ? Optional.empty() : Optional.of(ended.reason())));
         } else if (decision instanceof Decision.StageSkipped skipped) {
-            events.publish(new EngineEvent.StageSkipped(skipped.stage(), tasksOf.getOrDefault(skipped.stage(), 0)));
+            events.publish(new EngineEvent.StageSkipped(skipped.stage(), stages.tasks(skipped.stage())));
         }
     }
 

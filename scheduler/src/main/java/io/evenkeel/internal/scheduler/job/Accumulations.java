@@ -84,9 +84,9 @@ public final class Accumulations {
         return unsettled;
     }
 
-    /** No attempt of this stage will be accepted any more. */
+    /** Forgets a result stage, of which no attempt will be accepted any more, and the map stages that were released. */
     public void stageEnded(StageId stage) {
-        counted.remove(stage);
+        counted.keySet().removeIf(each -> each.equals(stage) || !stages.contains(each));
         held.remove(stage);
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class StageBytes {
 
     /** A program and its serialised form. */
-    private record Entry(String name, StageProgram program, ProgramBytes bytes, long stackBytes) {}
+    private record Entry(String name, int tasks, StageProgram program, ProgramBytes bytes, long stackBytes) {}
 
     private final Map<StageId, Entry> entries = new HashMap<>();
 
@@ -42,10 +42,14 @@ public final class StageBytes {
         }
         StageProgram program = stage.program();
         ProgramBytes bytes = new ProgramBytes(program, stage.spec().tasks());
-        Entry entry = new Entry(stage.spec().name(), program, bytes, program.stackBytes());
+        Entry entry = new Entry(stage.spec().name(), stage.spec().tasks(), program, bytes, program.stackBytes());
         synchronized (this) {
             entries.putIfAbsent(id, entry);
         }
+    }
+
+    synchronized boolean contains(StageId id) {
+        return entries.containsKey(id);
     }
 
     public synchronized void remove(StageId id) {
@@ -60,6 +64,12 @@ public final class StageBytes {
     /** Returns the stack size that a task may need; 0 for the default. */
     public long stackBytes(StageId id) {
         return entry(id).stackBytes();
+    }
+
+    /** Returns the number of tasks that a stage was planned with; 0 once it is removed. */
+    public synchronized int tasks(StageId id) {
+        Entry entry = entries.get(id);
+        return entry == null ? 0 : entry.tasks();
     }
 
     public String name(StageId id) {

@@ -126,7 +126,9 @@ class FailureTest {
             assertThat(sums.count()).isEqualTo(3);
             assertThat(sums.collect()).hasSize(3);
             assertThat(computed.count()).isEqualTo(100);
-            assertThat(cluster.events(EngineEvent.StageSkipped.class)).hasSize(1);
+            assertThat(cluster.events(EngineEvent.StageSkipped.class))
+                    .singleElement()
+                    .satisfies(skipped -> assertThat(skipped.tasks()).isPositive());
         }
     }
 
