@@ -48,13 +48,7 @@ final class SetOrder {
                     .map(entry -> Arrays.asList(entry.getKey(), entry.getValue()))
                     .sorted(ELEMENTS)
                     .toArray();
-        } else if (nested instanceof Row row) {
-            // Set operations match the fields of structs by name, whatever their positions are.
-            return row.schema().names().stream()
-                    .sorted()
-                    .<@Nullable Object>map(row::get)
-                    .toArray();
         }
-        return ((List<?>) nested).toArray();
+        return (nested instanceof Row row ? row.values() : (List<?>) nested).toArray();
     }
 }

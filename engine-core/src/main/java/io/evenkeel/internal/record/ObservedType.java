@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,9 +93,29 @@ public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> 
             ObservedType declared =
                     ColumnTypes.of(property).map(ObservedType::ofDeclared).orElse(ANY);
             Object part = declared.hasGuess() ? property.get(value) : null;
-            fields.put(property.column(), part == null ? declared : of(part, depth + 1));
+            fields.put(property.column(), declared.completedBy(of(part, depth + 1)));
         }
         return fields;
+    }
+
+    /** Returns the type of a value that has this declared type. Declared scalars stay, as values are converted to them. */
+    private ObservedType completedBy(ObservedType observed) {
+        boolean isScalar =
+                !isGuess && type.fields().isEmpty() && type.arguments().isEmpty();
+        if (isScalar || observed.isGuess) {
+            return this;
+        } else if (isGuess || type.javaClass() != observed.type.javaClass()) {
+            return observed;
+        } else if (type.fields().isPresent()) {
+            Map<String, ObservedType> declared = fields();
+            Map<String, ObservedType> fields = observed.fields();
+            fields.replaceAll(
+                    (name, field) -> declared.getOrDefault(name, UNKNOWN).completedBy(field));
+            return struct(fields);
+        }
+        return container(IntStream.range(0, type.arguments().size())
+                .mapToObj(i -> argument(i).completedBy(observed.argument(i)))
+                .toList());
     }
 
     /** Returns a declared type with a guess for each {@code Object} in it. */
@@ -116,6 +137,10 @@ public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> 
 
     private ObservedType part(int index, ColumnType known) {
         return parts.isEmpty() ? new ObservedType(known) : parts.get(index);
+    }
+
+    private ObservedType argument(int index) {
+        return part(index, type.arguments().get(index));
     }
 
     private Map<String, ObservedType> fields() {
@@ -151,9 +176,7 @@ public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> 
         }
         List<ObservedType> both = new ArrayList<>();
         for (int i = 0; i < type.arguments().size(); i++) {
-            part(i, type.arguments().get(i))
-                    .common(other.part(i, other.type.arguments().get(i)))
-                    .ifPresent(both::add);
+            argument(i).common(other.argument(i)).ifPresent(both::add);
         }
         return both.size() == type.arguments().size() ? Optional.of(container(both)) : Optional.empty();
     }

@@ -127,14 +127,11 @@ class SetColumnsTest {
 
     record Point(int x, int y) {}
 
-    record Flipped(int y, int x) {}
+    record Place(int lon, int lat) {}
 
     @Test
-    void structsAreOrderedByTheirFieldsInTheOrderOfTheNames() {
-        Schema points = Schema.of().with("value", ColumnType.list(ColumnType.struct(Schema.of(Point.class))));
-        Row flipped = rowOfSet(new Flipped(1, 2), new Flipped(2, 1));
-
-        assertThat(Row.of(points, flipped.get("value"))).isEqualTo(rowOfSet(new Point(2, 1), new Point(1, 2)));
+    void structsAreOrderedByPositionAsRowsAreCompared() {
+        assertThat(rowOfSet(new Point(2, 1), new Point(1, 2))).isEqualTo(rowOfSet(new Place(1, 2), new Place(2, 1)));
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,23 @@ class SampledColumnsTest extends SchemaRowsFixture {
 
     private static Zoo zoo(Animal animal) {
         return new Zoo(new Owner(animal), List.of(animal), Map.of("a", animal), new Box<>(animal), Optional.of(animal));
+    }
+
+    record Envelope<T>(Pair<T, Date> sent, Pair<T, Optional<Integer>> retries) {}
+
+    @Test
+    void theValuesOnlyFillInWhatTheDeclaredTypeLeavesOpen() {
+        Dataset<Row> rows = session.range(0, 1)
+                .map(n -> new Envelope<>(
+                        Pair.of(n, (Date) java.sql.Date.valueOf("2020-01-02")), Pair.of(n, Optional.empty())))
+                .toRows();
+
+        Schema keyed = Schema.of().with("key", ColumnType.LONG);
+        assertThat(rows.schema())
+                .isEqualTo(Schema.of()
+                        .with("sent", ColumnType.struct(keyed.with("value", ColumnType.of(Instant.class))))
+                        .with("retries", ColumnType.struct(keyed.with("value", ColumnType.of(Integer.class)))));
+        assertThat(rows.first().get("retries")).hasToString("{key=0, value=null}");
     }
 
     @Test
