@@ -98,7 +98,7 @@ public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> 
         return fields;
     }
 
-    /** Returns the type of a value that has this declared type. Declared scalars stay, as values are converted to them. */
+    /** Replaces the guesses in this declared type with what a value shows. The rest stays, as values are converted to it. */
     private ObservedType completedBy(ObservedType observed) {
         boolean isScalar =
                 !isGuess && type.fields().isEmpty() && type.arguments().isEmpty();
@@ -107,10 +107,9 @@ public record ObservedType(ColumnType type, boolean isGuess, List<ObservedType> 
         } else if (isGuess || type.javaClass() != observed.type.javaClass()) {
             return observed;
         } else if (type.fields().isPresent()) {
-            Map<String, ObservedType> declared = fields();
-            Map<String, ObservedType> fields = observed.fields();
-            fields.replaceAll(
-                    (name, field) -> declared.getOrDefault(name, UNKNOWN).completedBy(field));
+            Map<String, ObservedType> seen = observed.fields();
+            Map<String, ObservedType> fields = fields();
+            fields.replaceAll((name, field) -> field.completedBy(seen.getOrDefault(name, UNKNOWN)));
             return struct(fields);
         }
         return container(IntStream.range(0, type.arguments().size())

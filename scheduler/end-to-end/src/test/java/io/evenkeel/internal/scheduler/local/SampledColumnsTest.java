@@ -73,6 +73,17 @@ class SampledColumnsTest extends SchemaRowsFixture {
         assertThat(rows.first().get("retries")).hasToString("{key=0, value=null}");
     }
 
+    record Tagged<T>(T subject, Object tag) {}
+
+    record Visit(Tagged<Animal> patient) {}
+
+    @Test
+    void anOpenFieldDoesNotLetInThePropertiesOfASubclass() {
+        Dataset<Visit> visits = session.range(0, 1).map(n -> new Visit(new Tagged<>(new Dog(), n)));
+
+        assertThat(visits.toRows().first()).hasToString("{patient={subject={name=Rex}, tag=0}}");
+    }
+
     @Test
     void aSchemaMayAskForThePropertiesOfASubclass() {
         Schema dogs = Schema.of().with("pet", ColumnType.struct(Schema.of(Dog.class)));
