@@ -9,8 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a property whose nested rows cannot be described by their own classes, on its way into a column. As in files, the
- * declared type determines the fields of a nested row. A property that only a subclass has is kept if the column has a field for it. Immutable.
+ * The value of a property whose nested rows cannot be described by their own classes, on its way into a column. As in
+ * files, the declared type determines the fields of a nested row. A property that only a subclass has is kept if the
+ * column has a field for it. Immutable.
  */
 public record DeclaredValue(Property property, Object value) {
 
