@@ -3,6 +3,7 @@ package io.evenkeel.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.ColumnIndex;
+import io.evenkeel.internal.record.RowText;
 import io.evenkeel.record.DerivedSchemas.Change;
 import io.evenkeel.record.DerivedSchemas.Derived;
 import java.io.Serializable;
@@ -220,8 +221,7 @@ public final class Row implements Serializable {
     public String toString() {
         StringJoiner text = new StringJoiner(", ", "{", "}");
         for (int i = 0; i < values.length; i++) {
-            text.add(schema.column(i).name() + "="
-                    + (values[i] instanceof byte[] bytes ? Arrays.toString(bytes) : values[i]));
+            text.add(schema.column(i).name() + "=" + RowText.whole(values[i]));
         }
         return text.toString();
     }

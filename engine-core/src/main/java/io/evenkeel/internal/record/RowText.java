@@ -1,6 +1,10 @@
 package io.evenkeel.internal.record;
 
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formats rows, keys and values for messages, even if their own {@code toString} fails. Stateless. */
@@ -14,12 +18,25 @@ public final class RowText {
     /** Returns a value as a string, truncated if long; never fails. Arrays show their elements. */
     public static String of(@Nullable Object value) {
         try {
-            String inBrackets = Arrays.deepToString(new Object[] {value});
-            String text = inBrackets.substring(1, inBrackets.length() - 1);
+            String text = whole(value);
             return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…";
         } catch (Throwable e) { // also an Error: it would mask the failure that the message describes
             return "a " + (value == null ? "null" : value.getClass().getName()) + " that can't be printed: "
                     + e.getClass().getName();
         }
+    }
+
+    /** Returns the result of {@code toString}, except that arrays show their elements, also in lists, sets and maps. */
+    public static String whole(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> whole(entry.getKey()) + "=" + whole(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof List || value instanceof Set) {
+            return ((Collection<?>) value).stream().map(RowText::whole).collect(Collectors.joining(", ", "[", "]"));
+        }
+        return value != null && value.getClass().isArray()
+                ? whole(ScalarConversions.elementsOf(value))
+                : String.valueOf(value);
     }
 }

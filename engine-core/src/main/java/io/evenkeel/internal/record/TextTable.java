@@ -46,18 +46,14 @@ public final class TextTable {
         return text.toString();
     }
 
-    /** Returns a value as a string: a single value as in CSV, and anything else by its {@code toString}. */
+    /** Returns a value as a string: a single value as in CSV, and anything else by {@link RowText#whole}. */
     public static String text(@Nullable Object value) {
         if (value instanceof BigDecimal decimal && decimal.scale() > MAX_CELL_WIDTH) {
             return decimal.toString();
-        } else if (value instanceof Object[] array) {
-            return Arrays.deepToString(array);
         } else if (value == null) {
             return "null";
         }
-        return ScalarText.of(value)
-                .orElseGet(
-                        () -> String.valueOf(value.getClass().isArray() ? ScalarConversions.elementsOf(value) : value));
+        return ScalarText.of(value).orElseGet(() -> RowText.whole(value));
     }
 
     private static String cell(@Nullable Object value) {
