@@ -19,7 +19,7 @@ final class ClassSchemas {
                                     .orElseThrow(() -> new EngineException(
                                             ErrorCode.INVALID_ARGUMENT,
                                             property + " has the type " + property.typeName()
-                                                    + ", which contains itself or a class that no column holds"))))
+                                                    + ", which contains itself or an unsupported type"))))
                     .toList();
             return Schema.of(columns);
         }

@@ -163,7 +163,7 @@ final class KafkaTransaction implements AutoCloseable {
                                 + " s, and nothing is written: raise the writer's transaction.timeout.ms (the brokers'"
                                 + " transaction.max.timeout.ms is its limit), or write less at a time"
                         : "this program was fenced by another one while it wrote in the transaction " + id
-                                + "; it has written nothing",
+                                + "; it wrote no rows",
                 failure);
     }
 

@@ -230,7 +230,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
                 "another run has continued from the same position, which is stored in " + topic
-                        + ": this one has written nothing; start it again. If the program has two readers with this name,"
+                        + ": this run wrote no rows; start it again. If the program has two readers with this name,"
                         + " give each its own");
     }
 

@@ -161,7 +161,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
             throw new EngineException(
                     ErrorCode.OUTPUT_NOT_WRITABLE,
                     "another run of the same name is writing in the transaction " + id
-                            + ": this one has written nothing; start it again when the other one has ended");
+                            + ": this run wrote no rows; start it again when the other one has ended");
         }
         Set<String> topics = Set.of(encoder.topic(), id);
         Duration timeout = prepare(admin, id, topics);

@@ -166,7 +166,7 @@ final class TransactionEnd {
                         failure.get());
             }
             log().warn(
-                            "A broker had left the transaction {} open in {}; it is {} now, as it is elsewhere",
+                            "A broker had left the transaction {} open in {}; it is now {}, as in the other partitions",
                             id,
                             partition,
                             isCommitted ? "committed" : "aborted");

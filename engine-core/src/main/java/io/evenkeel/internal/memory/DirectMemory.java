@@ -139,7 +139,7 @@ public final class DirectMemory {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     "the JVM has run out of off-heap memory, although " + MemorySettings.OFF_HEAP_SIZE.key()
-                            + " grants it: give it that much with -XX:MaxDirectMemorySize, or lower the setting",
+                            + " allows more: raise -XX:MaxDirectMemorySize to that size, or lower the setting",
                     e);
         }
     }

@@ -230,7 +230,7 @@ public final class TaskMemory implements AutoCloseable {
                 }
                 wasShort = true;
                 LoggerFactory.getLogger(TaskMemory.class)
-                        .warn("{}: there is no room for {} bytes of the {}, spilling", task, granted, consumer.name());
+                        .warn("{}: cannot allocate {} bytes for the {}, spilling", task, granted, consumer.name());
                 spillAllBut(null);
             }
         }

@@ -52,7 +52,7 @@ final class StaleDirectories {
     }
 
     private static void remove(Path directory) {
-        log().info("Removing {}, left behind by a process that is gone", directory);
+        log().info("Removing the stale directory {} of a terminated process", directory);
         OwnedDirectory.deleteLogged(directory);
     }
 

@@ -175,7 +175,7 @@ class TableJobsTest {
                         "--on=k",
                         "--type=full",
                         "--strategy=salt"))
-                .hasMessageContaining("copy");
+                .hasMessageContaining("would replicate");
     }
 
     @Test

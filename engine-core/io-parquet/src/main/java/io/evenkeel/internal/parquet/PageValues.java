@@ -159,7 +159,7 @@ final class PageValues {
         left = header.count(COUNT);
         leftInChunk -= left;
         if (leftInChunk < 0) {
-            throw damaged("has more values than the footer says");
+            throw damaged("has more values than the footer declares");
         } else if (left > 0 && page.kind() == ChunkPages.DATA) {
             PageBytes in = pages.decompress(compressed, page.uncompressedBytes());
             repetitions = isRepeated ? openLevels(header.count(REPETITION_ENCODING), 1, in) : null;

@@ -37,11 +37,11 @@ final class CsvProblems {
         return (isQuoted
                         ? "a quote is not closed within the next " + limit + "; fix it, or " + WITHOUT_QUOTES
                                 + "; if rows are that long "
-                        : "the row is longer than " + limit + "; if rows are meant to be that long ")
+                        : "the row is longer than " + limit + "; if this length is expected, ")
                 + options.raisingRowLength(options.maxRowBytes());
     }
 
     static String tooManyFields(int limit) {
-        return "the row has more than " + limit + " fields; if rows are meant to be that long " + HeapLimit.REMEDY;
+        return "the row has more than " + limit + " fields; if this length is expected, " + HeapLimit.REMEDY;
     }
 }

@@ -61,7 +61,7 @@ final class WithoutLastLines implements ByteFeed {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
                     file + ": the last lines, which are to be skipped, are longer than " + new ByteSize(mostBytes)
-                            + "; raise " + CsvSettings.MAX_ROW_LENGTH.key() + " if they are meant to be that long");
+                            + "; raise " + CsvSettings.MAX_ROW_LENGTH.key() + " if this length is expected");
         }
         byte[] target = kept > held.length / 2 ? new byte[2 * held.length] : held;
         System.arraycopy(held, next, target, 0, kept);

@@ -7,8 +7,7 @@ public final class HeapLimit {
     private static final int PARTS_PER_LINE = 8;
 
     /** The remedy for a line above {@link #lineBytes}. */
-    public static final String REMEDY =
-            "give the process more memory, of which a row may fill one part in " + PARTS_PER_LINE;
+    public static final String REMEDY = "increase the heap, of which a row may use 1/" + PARTS_PER_LINE;
 
     private HeapLimit() {}
 

@@ -92,8 +92,7 @@ public final class OutputDirectory implements JobOutput {
             } else if (isThere && !overwrite) {
                 throw new EngineException(
                         ErrorCode.OUTPUT_EXISTS,
-                        "the output directory " + output
-                                + " exists; remove it, choose another, or ask to overwrite it");
+                        "the output directory " + output + " exists; remove it, choose another, or overwrite it");
             } else if (isThere) {
                 OutputPlace.requireReplaceable(output, inputs);
             } else {

@@ -119,7 +119,7 @@ final class StoreOutput implements JobOutput {
     private static EngineException alreadyExists(StorePath output) {
         return new EngineException(
                 ErrorCode.OUTPUT_EXISTS,
-                "the output directory " + output + " exists; remove it, choose another, or ask to overwrite it");
+                "the output directory " + output + " exists; remove it, choose another, or overwrite it");
     }
 
     /** Returns the entries of the directory, except {@code _temporary}. */

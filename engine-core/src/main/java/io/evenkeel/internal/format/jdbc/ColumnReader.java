@@ -472,6 +472,6 @@ record ColumnReader(
                 ErrorCode.MALFORMED_INPUT,
                 column.describe() + " has the value " + exact
                         + ", which java.sql cannot represent in the time zone " + ZoneId.systemDefault()
-                        + "; javaTime() reads it as it is, and so does a property of a java.time class");
+                        + "; use javaTime() or a java.time property to read it unchanged");
     }
 }

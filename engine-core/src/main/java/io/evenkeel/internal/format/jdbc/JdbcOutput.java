@@ -66,7 +66,7 @@ record JdbcOutput<T>(
                     if (!ledger.releaseClaim(connection)) {
                         throw new EngineException(
                                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                                "another run of the same name has written these rows; this one has written nothing");
+                                "another run of the same name has written these rows; this run wrote no rows");
                     }
                 }
                 context.requireCommit();

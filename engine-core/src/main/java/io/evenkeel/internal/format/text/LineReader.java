@@ -294,11 +294,11 @@ final class LineReader implements AutoCloseable {
                 ? new EngineException(
                         ErrorCode.MALFORMED_INPUT,
                         problem + TextSettings.MAX_LINE_LENGTH.key() + " = " + maxLineBytes
-                                + " bytes; raise it if the lines are meant to be that long")
+                                + " bytes; raise it if this length is expected")
                 : new EngineException(
                         ErrorCode.OUT_OF_MEMORY,
                         problem + maxLineBytes
-                                + " bytes and does not fit into the heap; if it is meant to be that long, "
+                                + " bytes and does not fit into the heap; if this length is expected, "
                                 + HeapLimit.REMEDY);
     }
 

@@ -24,7 +24,7 @@ public final class ValueAdvice {
             return "; if it means null, use nullWord(\"" + text + "\"), or on the command line --null " + text;
         }
         if (ValueSpelling.isNumber(type) && PERCENTAGE.matcher(value).matches()) {
-            return "; a percentage may stand for a hundredth or not, so read it as a string and convert it in the program";
+            return "; a percentage is ambiguous (5% may mean 5 or 0.05), so read it as a string and convert it in the program";
         }
         if (ValueSpelling.isNumber(type) && CurrencySign.of(value).isPresent()) {
             return "; the numbers of a file may have only one currency symbol, so read it as a string";

@@ -24,7 +24,7 @@ public record StorePath(URI uri) implements FilePath {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     "a path that begins with " + text.substring(0, colon)
-                            + ":// has a user and a password in it; put them in settings, where they are kept secret");
+                            + ":// contains a user and a password; move them to settings, which are redacted");
         }
         String scheme = text.substring(0, colon);
         // Hadoop resolves "." and "..", so paths that name the same file must be equal here too.

@@ -204,7 +204,7 @@ public final class RpcEnvironment implements AutoCloseable {
     public EndpointRef ref(Peer peer, String endpoint) {
         Connection connection = connections.get(peer);
         if (connection == null) {
-            throw new EngineException(ErrorCode.EXECUTOR_LOST, peer + " is gone");
+            throw new EngineException(ErrorCode.EXECUTOR_LOST, peer + " was lost");
         }
         return new RemoteRef(connection, endpoint);
     }

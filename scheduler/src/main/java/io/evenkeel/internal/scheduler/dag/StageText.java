@@ -40,7 +40,8 @@ public final class StageText {
             }
             if (stage.program().output() instanceof StageOutput.ToShuffle shuffle) {
                 text.append("    writes ").append(shuffle.spec().shuffle()).append(" for ");
-                text.append(shuffle.spec().reducers()).append(" reducers by ");
+                int reducers = shuffle.spec().reducers();
+                text.append(reducers).append(reducers == 1 ? " reducer by " : " reducers by ");
                 text.append(writer.apply(shuffle.spec())).append('\n');
             }
         }

@@ -117,7 +117,7 @@ public final class InProcessRunner extends DriverRunner {
     private BlockFiles filesOf(ExecutorId id) throws IOException {
         InProcessExecutor executor = executors.get(id);
         if (executor == null || !executor.alive()) {
-            throw new IOException(id + " is gone");
+            throw new IOException(id + " was lost");
         }
         return taskFiles;
     }

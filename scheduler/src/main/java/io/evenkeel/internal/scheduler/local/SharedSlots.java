@@ -38,7 +38,7 @@ record SharedSlots(ExecutorId self, int count, Map<ExecutorId, InProcessExecutor
         public byte[] run(byte[] slice) throws IOException {
             byte[] output = lent.run(slice);
             if (!executor.alive()) {
-                throw new IOException(executor.id() + " is gone");
+                throw new IOException(executor.id() + " was lost");
             }
             return output;
         }

@@ -35,7 +35,7 @@ public final class BypassShuffleWriterFactory implements ShuffleWriterFactory {
             return Suitability.no(spec.reducers() + " reducers are more than "
                     + ShuffleSettings.BYPASS_MERGE_THRESHOLD.key() + " (" + settings.bypassMergeThreshold() + ")");
         }
-        return Suitability.yes("few reducers, so each gets a buffer and nothing has to be sorted");
+        return Suitability.yes("few reducers, so each has a buffer and no sort is needed");
     }
 
     @Override

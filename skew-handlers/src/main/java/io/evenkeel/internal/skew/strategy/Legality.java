@@ -61,12 +61,12 @@ final class Legality {
         boolean left = mayCopy(type, Side.LEFT);
         boolean right = mayCopy(type, Side.RIGHT);
         String way = left || right
-                ? "only the " + (left ? "left" : "right") + " side can be copied"
-                : "no side can be copied: use Skew.partitions(n) or Skew.dropKeys(…), or make it two joins";
+                ? "only the " + (left ? "left" : "right") + " side can be replicated"
+                : "no side can be replicated: use Skew.partitions(n) or Skew.dropKeys(…), or make it two joins";
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                site + ": " + strategy + " would copy the " + copied + " of a " + type.describe()
-                        + ", and a task can't know whether a copy matches elsewhere, so rows would be duplicated; "
+                site + ": " + strategy + " would replicate the " + copied + " of a " + type.describe()
+                        + ", and a task cannot detect matches in other tasks, so rows would be duplicated; "
                         + way);
     }
 }

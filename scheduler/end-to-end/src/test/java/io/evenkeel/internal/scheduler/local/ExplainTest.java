@@ -163,8 +163,7 @@ class ExplainTest {
     void theWriterIsShownWithItsReason() {
         KeyedDataset<Long, Long> rows = session.range(0, 10).keyBy(n -> n % 3);
         assertThat(rows.groupByKey().withPartitions(200).explain())
-                .contains("for 200 reducers by bypass: few reducers, so each gets a buffer and nothing has to be"
-                        + " sorted\n");
+                .contains("for 200 reducers by bypass: few reducers, so each has a buffer and no sort is needed\n");
         assertThat(rows.groupByKey().withPartitions(2001).explain())
                 .contains("for 2001 reducers by sort: ")
                 .contains("(bypass: 2001 reducers are more than evenkeel.shuffle.sort.bypassMergeThreshold (2000))\n");

@@ -95,7 +95,7 @@ final class StrategiesTest {
                     EngineException.class, () -> JoinOracle.dataset(type, rows(lefts()), rows(rights()), skew));
             assertThat(refused).as(type + " " + skew).isNotNull();
             assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
-            assertThat(refused).hasMessageContainingAll(type.describe(), "JoinOracle.java", "cop");
+            assertThat(refused).hasMessageContainingAll(type.describe(), "JoinOracle.java", "would replicate");
         }
     }
 

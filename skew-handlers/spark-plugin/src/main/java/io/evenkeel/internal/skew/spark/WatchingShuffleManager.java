@@ -83,7 +83,7 @@ final class WatchingShuffleManager extends SortShuffleManager {
         place.set(env, manager);
         if (env.shuffleManager() != manager) {
             place.set(env, before);
-            throw new ReflectiveOperationException("SparkEnv keeps its shuffle manager elsewhere");
+            throw new ReflectiveOperationException("SparkEnv has no known field for its shuffle manager");
         }
         return manager;
     }

@@ -109,7 +109,7 @@ final class FailureChain {
         boolean unrelated =
                 skewed.isEmpty() && (cause == Failure.Cause.EXCEPTION || cause == Failure.Cause.RESULT_TOO_LARGE);
         return unrelated
-                ? new FailedData(Optional.of(false), "nothing points to data skew as the cause")
+                ? new FailedData(Optional.of(false), "there is no evidence of data skew")
                 : new FailedData(Optional.empty(), "");
     }
 
