@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats rows, keys and values for messages, even if their own {@code toString} fails. Stateless. */
@@ -28,15 +29,26 @@ public final class RowText {
 
     /** Returns the result of {@code toString}, except that arrays show their elements, also in lists, sets and maps. */
     public static String whole(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
+        if (value == null || !hasArray(value)) {
+            return String.valueOf(value);
+        } else if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream()
                     .map(entry -> whole(entry.getKey()) + "=" + whole(entry.getValue()))
                     .collect(Collectors.joining(", ", "{", "}"));
-        } else if (value instanceof List || value instanceof Set) {
-            return ((Collection<?>) value).stream().map(RowText::whole).collect(Collectors.joining(", ", "[", "]"));
         }
-        return value != null && value.getClass().isArray()
-                ? whole(ScalarConversions.elementsOf(value))
-                : String.valueOf(value);
+        return parts(value).map(RowText::whole).collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    private static boolean hasArray(@Nullable Object value) {
+        return value != null && (value.getClass().isArray() || parts(value).anyMatch(RowText::hasArray));
+    }
+
+    private static Stream<?> parts(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return Stream.concat(map.keySet().stream(), map.values().stream());
+        } else if (value instanceof List || value instanceof Set) {
+            return ((Collection<?>) value).stream();
+        }
+        return value.getClass().isArray() ? ScalarConversions.elementsOf(value).stream() : Stream.empty();
     }
 }

@@ -28,6 +28,14 @@ class RowTextTest {
         Object value = Map.of("k", Arrays.asList("a", null, Set.of(1.5), Map.of()));
 
         assertThat(RowText.whole(value)).isEqualTo(value.toString());
+        assertThat(RowText.whole(List.of(new Route(), BYTES))).isEqualTo("[no stops, [1, -2]]");
+    }
+
+    private static final class Route extends ArrayList<String> {
+        @Override
+        public String toString() {
+            return isEmpty() ? "no stops" : String.join(" > ", this);
+        }
     }
 
     @Test
