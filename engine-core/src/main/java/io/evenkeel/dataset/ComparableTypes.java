@@ -36,24 +36,25 @@ record ComparableTypes(String site, Schema other, boolean byName, boolean isConv
                 check(
                         name,
                         row.get(i),
-                        byName ? schema.typeOf(name) : schema.column(i).type(),
-                        isUntyped || row.schema().column(i).type().equals(ColumnType.ANY));
+                        isUntyped ? ColumnType.ANY : row.schema().column(i).type(),
+                        byName ? schema.typeOf(name) : schema.column(i).type());
             }
         }
     }
 
-    private void check(String column, @Nullable Object value, ColumnType type, boolean isUntyped) {
+    /** Checks a value of the type {@code own} against the type of the other input. */
+    private void check(String column, @Nullable Object value, ColumnType own, ColumnType type) {
+        boolean isUntyped = own.equals(ColumnType.ANY);
         Class<?> wanted = type.javaClass();
         if (value == null || wanted == String.class) {
             return;
         } else if (wanted == Row.class && value instanceof Row row) {
             checkColumns(row, type.fields().orElseThrow(), true, isUntyped);
         } else if (wanted == List.class && value instanceof List<?> list) {
-            list.forEach(element -> check(column, element, type.arguments().get(0), isUntyped));
+            list.forEach(element -> check(column, element, argument(own, 0), argument(type, 0)));
         } else if (wanted == Map.class && value instanceof Map<?, ?> map) {
-            map.keySet().forEach(key -> check(column, key, type.arguments().get(0), isUntyped));
-            map.values()
-                    .forEach(mapped -> check(column, mapped, type.arguments().get(1), isUntyped));
+            map.keySet().forEach(key -> check(column, key, argument(own, 0), argument(type, 0)));
+            map.values().forEach(mapped -> check(column, mapped, argument(own, 1), argument(type, 1)));
         } else if (isUntyped
                 ? isUntypedForm(value, wanted)
                 : !TypeEquality.SET_COLUMNS.mayBeEqual(wanted, value.getClass())) {
@@ -63,6 +64,13 @@ record ComparableTypes(String site, Schema other, boolean byName, boolean isConv
                             + value.getClass().getSimpleName() + "), but the type " + type
                             + " in the other dataset; read or convert both as the same type");
         }
+    }
+
+    /** Returns the type of a list's elements, or of a map's keys or values. Those inside {@code ANY} are {@code ANY}. */
+    private static ColumnType argument(ColumnType container, int index) {
+        return container.equals(ColumnType.ANY)
+                ? container
+                : container.arguments().get(index);
     }
 
     /**

@@ -126,6 +126,17 @@ class RowComparisonsTest extends SchemaRowsFixture {
     }
 
     @Test
+    void setOperationsCompareListElementsOfMixedTypes() throws IOException {
+        Dataset<Row> mixed = json("{'p':[['a']]}\n{'p':[[1]]}\n{'p':[[true,2]]}");
+        Dataset<Row> numbers = json("{'p':[[1]]}\n{'p':[[2]]}");
+
+        assertThat(mixed.schema().typeOf("p")).isEqualTo(ColumnType.list(ColumnType.list(ColumnType.ANY)));
+        assertThat(mixed.subtract(numbers).map(Row::toString).collect())
+                .containsExactlyInAnyOrder("{p=[[a]]}", "{p=[[true, 2]]}");
+        assertThat(numbers.intersection(mixed).map(Row::toString).collect()).containsExactly("{p=[[1]]}");
+    }
+
+    @Test
     void setOperationsNeverMissUntypedStringsThatTheOtherInputHasTyped() throws IOException {
         for (Object value : List.of('x', new UUID(1, 2))) {
             Dataset<Row> typed =
