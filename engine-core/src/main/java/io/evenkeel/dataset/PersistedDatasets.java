@@ -7,11 +7,14 @@ import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanRunner;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.storage.StoredDataset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The persisted datasets and their storage status. Thread-safe: a concurrent map. */
@@ -42,25 +45,36 @@ final class PersistedDatasets {
     }
 
     List<StoredDataset> list() {
-        List<StoredDataset> list = new ArrayList<>();
-        known.forEach((id, dataset) -> list.add(stored(id, dataset)));
-        return list;
+        return statusOf(new TreeMap<>(known));
     }
 
-    private StoredDataset stored(NodeId id, Known dataset) {
-        long[] bytes = runner.keptBytes(id);
-        int kept = runner.kept(id, dataset.partitions());
-        return new StoredDataset(id, dataset.name(), dataset.level(), dataset.partitions(), kept, bytes[0], bytes[1]);
+    /** Asks the runner for all sizes at once, because that visits every block and every executor. */
+    private List<StoredDataset> statusOf(Map<NodeId, Known> datasets) {
+        Map<NodeId, CachedSize> sizes = datasets.isEmpty() ? Map.of() : runner.cachedSizes();
+        List<StoredDataset> status = new ArrayList<>();
+        datasets.forEach((id, dataset) -> {
+            CachedSize size = sizes.getOrDefault(id, new CachedSize(id, 0, 0));
+            int kept = runner.kept(id, dataset.partitions());
+            status.add(new StoredDataset(
+                    id,
+                    dataset.name(),
+                    dataset.level(),
+                    dataset.partitions(),
+                    kept,
+                    size.memoryBytes(),
+                    size.diskBytes()));
+        });
+        return status;
     }
 
     /** Publishes the storage status of each dataset whose status has changed. */
     void tellChanges() {
         boolean changed = false;
-        for (Map.Entry<NodeId, Known> entry : List.copyOf(known.entrySet())) {
-            Known dataset = entry.getValue();
-            StoredDataset now = stored(entry.getKey(), dataset);
+        Map<NodeId, Known> before = new TreeMap<>(known);
+        for (StoredDataset now : statusOf(before)) {
+            Known dataset = Objects.requireNonNull(before.get(now.id()));
             Known next = new Known(dataset.name(), dataset.level(), dataset.partitions(), now);
-            if (!now.equals(dataset.told()) && known.replace(entry.getKey(), dataset, next)) {
+            if (!now.equals(dataset.told()) && known.replace(now.id(), dataset, next)) {
                 events.publish(new EngineEvent.DatasetStored(now));
                 changed = true;
             }

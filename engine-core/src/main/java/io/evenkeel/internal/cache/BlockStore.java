@@ -15,6 +15,7 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.StorageEvictor;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.storage.BlockFiles;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.internal.storage.DiskFailedException;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.storage.StorageLevel;
@@ -427,8 +428,8 @@ public final class BlockStore implements CachedBlocks {
     }
 
     @Override
-    public long[] keptBytes(NodeId dataset) {
-        return table.keptBytes(dataset);
+    public List<CachedSize> sizes() {
+        return table.sizes();
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.memory.MemoryMode;
+import io.evenkeel.internal.storage.CachedSize;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,18 +235,18 @@ final class BlockTable {
         return blocks.containsKey(new Key(id, null));
     }
 
-    /** Returns the size of a dataset's published blocks: bytes in memory, then bytes on disk. */
-    synchronized long[] keptBytes(NodeId dataset) {
-        long[] bytes = new long[2];
+    /** Returns the size of each dataset's published blocks. */
+    synchronized List<CachedSize> sizes() {
+        Stream.Builder<CachedSize> sizes = Stream.builder();
         for (StoredBlock block : blocks.values()) {
-            if (block.isPublished() && belongsTo(block, dataset)) {
+            if (block.isPublished() && block.id() instanceof BlockId.DatasetBlock part) {
                 MemoryBlock memory = block.memory();
                 DiskBlock disk = block.disk();
-                bytes[0] += memory == null ? 0 : memory.heldBytes();
-                bytes[1] += disk == null ? 0 : disk.bytes();
+                sizes.add(new CachedSize(
+                        part.dataset(), memory == null ? 0 : memory.heldBytes(), disk == null ? 0 : disk.bytes()));
             }
         }
-        return bytes;
+        return List.copyOf(CachedSize.totals(sizes.build()).values());
     }
 
     /** Removes blocks; those that are being read retain their memory until the read ends. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.cache;
 
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.storage.CachedSize;
 import java.util.List;
 
 /** The driver's view of one executor's cached blocks, wherever the executor runs. Thread-safe. */
@@ -22,8 +23,8 @@ public interface CachedBlocks extends AutoCloseable {
     /** Removes the blocks of a dataset; tasks that read them continue. */
     void remove(NodeId dataset);
 
-    /** Returns the size of a dataset's published blocks: bytes in memory, then bytes on disk. */
-    long[] keptBytes(NodeId dataset);
+    /** Returns the size of each dataset's published blocks. */
+    List<CachedSize> sizes();
 
     /** Removes all blocks and rejects new ones. Idempotent. */
     @Override

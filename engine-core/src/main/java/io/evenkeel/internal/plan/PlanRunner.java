@@ -6,6 +6,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.BroadcastId;
+import io.evenkeel.internal.storage.CachedSize;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -72,8 +73,8 @@ public interface PlanRunner extends AutoCloseable {
     /** Returns the number of currently cached partitions, given the node's id and partition count. */
     int kept(NodeId cached, int partitions);
 
-    /** Returns the cached size of a dataset, including all replicas: bytes in memory, then bytes on disk. */
-    long[] keptBytes(NodeId cached);
+    /** Returns the size of each dataset that has cached blocks, including all replicas. */
+    Map<NodeId, CachedSize> cachedSizes();
 
     /** Marks the rows of a {@link CacheNode} as not recomputable: they are not dropped if they cannot be written. */
     void setUnrepeatable(NodeId cached);

@@ -23,6 +23,7 @@ import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.storage.BlockFiles;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -132,6 +134,23 @@ class BlockStoreTest {
             assertThat(store.evictions()).isEqualTo(1);
             assertThat(store.isPublished(block(1, 0))).as("used last").isTrue();
             assertThat(store.isPublished(block(2, 0))).as("used first").isFalse();
+        }
+    }
+
+    @Test
+    void sizesAreThoseOfEachDatasetsPublishedBlocks() throws Exception {
+        try (BlockStore store = store(new LocalBlockFiles())) {
+            use(store, block(1, 0), StorageLevel.DISK_ONLY, 50);
+            long one = store.sizes().get(0).diskBytes();
+            use(store, block(1, 1), StorageLevel.DISK_ONLY, 50);
+            use(store, block(2, 0), StorageLevel.MEMORY_ONLY, 50);
+            drain(open(store, block(3, 0), StorageLevel.MEMORY_ONLY, 50));
+
+            Map<NodeId, CachedSize> sizes = CachedSize.totals(store.sizes().stream());
+            assertThat(one).isPositive();
+            assertThat(sizes).containsOnlyKeys(new NodeId(1), new NodeId(2));
+            assertThat(sizes).containsEntry(new NodeId(1), new CachedSize(new NodeId(1), 0, 2 * one));
+            assertThat(sizes.get(new NodeId(2))).matches(size -> size.memoryBytes() > 0 && size.diskBytes() == 0);
         }
     }
 

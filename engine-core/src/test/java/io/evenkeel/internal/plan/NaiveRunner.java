@@ -20,6 +20,7 @@ import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
@@ -400,8 +401,8 @@ public final class NaiveRunner implements PlanRunner, PlanRunnerFactory {
     }
 
     @Override
-    public long[] keptBytes(NodeId cached) {
-        return new long[2];
+    public Map<NodeId, CachedSize> cachedSizes() {
+        return Map.of();
     }
 
     @Override

@@ -45,6 +45,7 @@ import io.evenkeel.internal.scheduler.task.SchedulerEvent;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.sketch.SketchSettings;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.internal.task.StageOutput;
 import java.lang.ref.Reference;
 import java.util.Collections;
@@ -344,8 +345,8 @@ public abstract class DriverRunner implements PlanRunner {
     }
 
     @Override
-    public long[] keptBytes(NodeId cached) {
-        return blocks.keptBytes(cached);
+    public Map<NodeId, CachedSize> cachedSizes() {
+        return blocks.sizes();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.cache.CachedBlocks;
 import io.evenkeel.internal.id.CachePiece;
+import io.evenkeel.internal.storage.CachedSize;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -191,15 +192,9 @@ public final class ExecutorBlocks {
         return stores.values().stream().anyMatch(store -> store.isPublished(id));
     }
 
-    /** Returns a dataset's cached size on all executors: bytes in memory, then bytes on disk. */
-    long[] keptBytes(NodeId dataset) {
-        long[] bytes = new long[2];
-        for (CachedBlocks store : stores.values()) {
-            long[] here = store.keptBytes(dataset);
-            bytes[0] += here[0];
-            bytes[1] += here[1];
-        }
-        return bytes;
+    /** Returns the size of each cached dataset on all executors. */
+    Map<NodeId, CachedSize> sizes() {
+        return CachedSize.totals(stores.values().stream().flatMap(store -> store.sizes().stream()));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.evenkeel.id.NodeId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.cache.CachedBlocks;
+import io.evenkeel.internal.storage.CachedSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,9 +96,10 @@ final class RemoteBlocks implements CachedBlocks {
     }
 
     @Override
-    public long[] keptBytes(NodeId dataset) {
-        return executor.ask(new ToExecutor.CountKept(dataset), PATIENCE, long[].class)
-                .orElseGet(() -> new long[2]);
+    public List<CachedSize> sizes() {
+        return executor.ask(new ToExecutor.MeasureCache(), PATIENCE, CachedSize[].class)
+                .map(List::of)
+                .orElse(List.of());
     }
 
     /** Called when the process has exited or is about to. */

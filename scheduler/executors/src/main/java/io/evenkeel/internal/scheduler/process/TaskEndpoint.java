@@ -14,6 +14,7 @@ import io.evenkeel.internal.scheduler.local.InProcessExecutor;
 import io.evenkeel.internal.scheduler.local.InterruptTimer;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.internal.shuffle.MapStatus;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.internal.task.AccumulatorUpdates;
 import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.JavaBytes;
@@ -109,8 +110,8 @@ final class TaskEndpoint implements Endpoint {
             services.blocks().discard(discard.producer());
         } else if (message instanceof ToExecutor.RemoveDataset remove) {
             services.blocks().remove(remove.dataset());
-        } else if (message instanceof ToExecutor.CountKept count) {
-            answer.give(services.blocks().keptBytes(count.dataset()));
+        } else if (message instanceof ToExecutor.MeasureCache) {
+            answer.give(services.blocks().sizes().toArray(CachedSize[]::new));
         } else if (message instanceof ToExecutor.DumpThreads) {
             answer.give(executor.threadDump());
         } else if (message instanceof ToExecutor.Stop) {

@@ -54,8 +54,8 @@ sealed interface ToExecutor extends Serializable {
 
     record RemoveDataset(NodeId dataset) implements ToExecutor {}
 
-    /** Asks how many bytes of a dataset are cached: in memory, then on disk. */
-    record CountKept(NodeId dataset) implements ToExecutor {}
+    /** Asks for the size of each cached dataset. */
+    record MeasureCache() implements ToExecutor {}
 
     /** Asks for a thread dump. */
     record DumpThreads() implements ToExecutor {}

@@ -154,6 +154,10 @@ class ProcessRunnerTest {
             assertThat(kept.collect().stream().mapToLong(row -> row).sum()).isEqualTo(sum);
         }
         assertThat(kept.union(kept).repartition(3).count()).isEqualTo(2000);
+        assertThat(session.storage()).last().satisfies(stored -> {
+            assertThat(stored.memoryBytes()).isGreaterThan(1000);
+            assertThat(stored.diskBytes()).isZero();
+        });
         kept.unpersist();
         assertThat(kept.count()).isEqualTo(1000);
     }

@@ -10,6 +10,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.record.Pair;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.storage.StoredDataset;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -116,6 +117,22 @@ class ConfiguredSparkTest {
                         .isEqualTo(RandomPlan.counted(RandomPlan.of(naive, seed).collect()));
             });
         }
+    }
+
+    @Test
+    void eachCachedDatasetReportsItsOwnSize() throws Exception {
+        Dataset<Long> inMemory = session.range(0, 1000).persist(StorageLevel.MEMORY_ONLY);
+        Dataset<Long> onDisk = session.range(1000, 2000).persist(StorageLevel.DISK_ONLY);
+        assertThat(inMemory.union(onDisk).count()).isEqualTo(2000);
+        context.sc().listenerBus().waitUntilEmpty();
+
+        List<StoredDataset> stored = session.storage();
+        inMemory.unpersist();
+        onDisk.unpersist();
+
+        assertThat(stored.subList(stored.size() - 2, stored.size()))
+                .map(each -> List.of(each.memoryBytes() > 0, each.diskBytes() > 0))
+                .containsExactly(List.of(true, false), List.of(false, true));
     }
 
     @Test

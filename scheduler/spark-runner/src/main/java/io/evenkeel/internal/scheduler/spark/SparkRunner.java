@@ -41,6 +41,7 @@ import io.evenkeel.internal.scheduler.job.StageExplanation;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.sketch.SketchSettings;
+import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.internal.storage.EncryptedFiles;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.Step;
@@ -421,9 +422,8 @@ public final class SparkRunner implements PlanRunner {
     }
 
     @Override
-    public long[] keptBytes(NodeId cached) {
-        RDD<byte[]> rows = spark.kept().get(cached);
-        return rows == null ? new long[2] : StoredBlocks.bytes(rows);
+    public Map<NodeId, CachedSize> cachedSizes() {
+        return StoredBlocks.sizes(spark.context().sc(), spark.kept());
     }
 
     /** Does nothing: {@link SparkJob} has Spark truncate the lineage of every local checkpoint. */

@@ -1,10 +1,15 @@
 package io.evenkeel.internal.scheduler.spark;
 
-import java.util.Arrays;
+import io.evenkeel.id.NodeId;
+import io.evenkeel.internal.storage.CachedSize;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.spark.SparkContext;
 import org.apache.spark.rdd.RDD;
 import org.apache.spark.storage.BlockManagerMaster;
 import org.apache.spark.storage.RDDBlockId;
+import org.apache.spark.storage.RDDInfo;
 
 /** Asks Spark about the blocks of a cached RDD. Stateless. */
 final class StoredBlocks {
@@ -19,12 +24,19 @@ final class StoredBlocks {
                 .count();
     }
 
-    /** Returns the bytes in memory and on disk. They come from a listener, which may lag behind. */
-    static long[] bytes(RDD<?> rows) {
-        return Arrays.stream(rows.context().getRDDStorageInfo())
-                .filter(info -> info.id() == rows.id())
-                .findFirst()
-                .map(info -> new long[] {info.memSize(), info.diskSize()})
-                .orElse(new long[2]);
+    /** Returns the sizes of cached datasets. They come from a listener, which may lag behind. */
+    static Map<NodeId, CachedSize> sizes(SparkContext context, Map<NodeId, RDD<byte[]>> cached) {
+        Map<Integer, RDDInfo> infos = new HashMap<>();
+        for (RDDInfo info : context.getRDDStorageInfo()) {
+            infos.put(info.id(), info);
+        }
+        Map<NodeId, CachedSize> sizes = new HashMap<>();
+        cached.forEach((dataset, rows) -> {
+            RDDInfo info = infos.get(rows.id());
+            if (info != null) {
+                sizes.put(dataset, new CachedSize(dataset, info.memSize(), info.diskSize()));
+            }
+        });
+        return sizes;
     }
 }
