@@ -1,5 +1,6 @@
 package io.evenkeel.internal.record;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class RowText {
     public static String whole(@Nullable Object value) {
         if (value == null || !hasArray(value)) {
             return String.valueOf(value);
+        } else if (value.getClass().isArray() && !(value instanceof Object[])) {
+            String inBrackets = Arrays.deepToString(new Object[] {value}); // without boxing each element
+            return inBrackets.substring(1, inBrackets.length() - 1);
         } else if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream()
                     .map(entry -> whole(entry.getKey()) + "=" + whole(entry.getValue()))
@@ -49,6 +53,6 @@ public final class RowText {
         } else if (value instanceof List || value instanceof Set) {
             return ((Collection<?>) value).stream();
         }
-        return value.getClass().isArray() ? ScalarConversions.elementsOf(value).stream() : Stream.empty();
+        return value instanceof Object[] array ? Arrays.stream(array) : Stream.empty();
     }
 }
