@@ -11,10 +11,10 @@ import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.storage.StoredDataset;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The persisted datasets and their storage status. Thread-safe: a concurrent map. */
@@ -45,7 +45,7 @@ final class PersistedDatasets {
     }
 
     List<StoredDataset> list() {
-        return statusOf(new TreeMap<>(known));
+        return statusOf(new LinkedHashMap<>(known));
     }
 
     /** Asks the runner for all sizes at once, because that visits every block and every executor. */
@@ -70,7 +70,7 @@ final class PersistedDatasets {
     /** Publishes the storage status of each dataset whose status has changed. */
     void tellChanges() {
         boolean changed = false;
-        Map<NodeId, Known> before = new TreeMap<>(known);
+        Map<NodeId, Known> before = new LinkedHashMap<>(known);
         for (StoredDataset now : statusOf(before)) {
             Known dataset = Objects.requireNonNull(before.get(now.id()));
             Known next = new Known(dataset.name(), dataset.level(), dataset.partitions(), now);
