@@ -51,8 +51,8 @@ final class MemoryGuideTest {
 
             Dataset<String> words =
                     lines.flatMap(line -> List.of(line.split(" "))).persist(StorageLevel.MEMORY_AND_DISK);
-            long all = words.count(); // computes and keeps
-            long longOnes = words.filter(word -> word.length() > 5).count(); // reads what is kept
+            long all = words.count(); // computes and caches
+            long longOnes = words.filter(word -> word.length() > 5).count(); // reads the cache
             words.unpersist();
 
             assertThat(all).isEqualTo(10);
