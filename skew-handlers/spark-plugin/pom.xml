@@ -150,8 +150,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The extension's tests run Spark in their own JVM, for too short a time to profit from the C2 compiler. -->
-          <argLine>${test.argLine} -XX:TieredStopAtLevel=1
+          <!-- The extension's tests run Spark in their own JVM. -->
+          <argLine>${test.argLine} ${test.jit}
             --add-opens=java.base/java.lang=ALL-UNNAMED
             --add-opens=java.base/java.lang.invoke=ALL-UNNAMED
             --add-opens=java.base/java.lang.reflect=ALL-UNNAMED
