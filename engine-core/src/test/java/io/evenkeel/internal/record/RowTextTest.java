@@ -49,10 +49,16 @@ class RowTextTest {
     }
 
     @Test
-    void aListThatContainsItselfDoesNotFailAMessage() {
+    void containersThatContainThemselvesArePrintedOnce() {
         List<Object> list = new ArrayList<>();
         list.add(List.of(list));
 
-        assertThat(RowText.of(list)).startsWith("a java.util.ArrayList that can't be printed");
+        Object[] array = {null, BYTES};
+        array[0] = array;
+        List<Object> twice = List.of(BYTES);
+
+        assertThat(RowText.whole(list)).isEqualTo("[[[...]]]");
+        assertThat(RowText.whole(array)).isEqualTo("[[...], [1, -2]]");
+        assertThat(RowText.whole(List.of(twice, twice))).isEqualTo("[[[1, -2]], [[1, -2]]]");
     }
 }

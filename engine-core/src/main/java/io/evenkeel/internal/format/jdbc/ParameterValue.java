@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.jdbc;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
+import io.evenkeel.internal.record.RowText;
 import io.evenkeel.internal.record.TypeMapping;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -258,10 +259,9 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
     }
 
     private EngineException refused(Object value, @Nullable String reason) {
-        Object shown = value instanceof Object[] array ? Arrays.deepToString(array) : value;
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                "component '" + component + "' has the value '" + shown + "', which " + column.describe()
+                "component '" + component + "' has the value '" + RowText.whole(value) + "', which " + column.describe()
                         + " can't hold: " + reason);
     }
 }
