@@ -36,7 +36,7 @@ final class CsvProblems {
         ByteSize limit = new ByteSize(options.maxRowBytes());
         return (isQuoted
                         ? "a quote is not closed within the next " + limit + "; fix it, or " + WITHOUT_QUOTES
-                                + "; if rows are that long "
+                                + "; if this length is expected, "
                         : "the row is longer than " + limit + "; if this length is expected, ")
                 + options.raisingRowLength(options.maxRowBytes());
     }

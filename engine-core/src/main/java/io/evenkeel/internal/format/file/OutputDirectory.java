@@ -90,9 +90,7 @@ public final class OutputDirectory implements JobOutput {
             if (isThere && update != null) {
                 update.requireCompatible(new LocalPath(output));
             } else if (isThere && !overwrite) {
-                throw new EngineException(
-                        ErrorCode.OUTPUT_EXISTS,
-                        "the output directory " + output + " exists; remove it, choose another, or overwrite it");
+                throw alreadyExists(output);
             } else if (isThere) {
                 OutputPlace.requireReplaceable(output, inputs);
             } else {
@@ -115,6 +113,13 @@ public final class OutputDirectory implements JobOutput {
         }
         Files.createDirectory(directory);
         created.add(directory);
+    }
+
+    /** Returns the error for an output directory, local or in a store, that a job may not replace. */
+    static EngineException alreadyExists(Object output) {
+        return new EngineException(
+                ErrorCode.OUTPUT_EXISTS,
+                "the output directory " + output + " exists; remove it, choose another, or overwrite it");
     }
 
     private static EngineException notWritable(Path output, IOException cause) {

@@ -60,7 +60,7 @@ final class StoreOutput implements JobOutput {
                 protocol.recover();
             }
             if (exists && !overwrite && !entries(output).isEmpty()) {
-                throw alreadyExists(output);
+                throw OutputDirectory.alreadyExists(output);
             }
             String job = protocol.register();
             try {
@@ -114,12 +114,6 @@ final class StoreOutput implements JobOutput {
                     output + " exists and is not a directory; outputs are directories, choose another path");
         }
         return status.isPresent();
-    }
-
-    private static EngineException alreadyExists(StorePath output) {
-        return new EngineException(
-                ErrorCode.OUTPUT_EXISTS,
-                "the output directory " + output + " exists; remove it, choose another, or overwrite it");
     }
 
     /** Returns the entries of the directory, except {@code _temporary}. */
@@ -202,7 +196,7 @@ final class StoreOutput implements JobOutput {
     private List<FilePath> replacedByOverwrite() throws IOException {
         List<FileStatus> entries = entries(output);
         if (!entries.isEmpty() && mark.isEmpty()) {
-            throw alreadyExists(output);
+            throw OutputDirectory.alreadyExists(output);
         }
         List<FilePath> files = StoreTrees.files(entries);
         List<FilePath> written = files.stream()
@@ -244,7 +238,7 @@ final class StoreOutput implements JobOutput {
 
     private void requireRegistered() throws IOException {
         if (!protocol.isRegistered(job)) {
-            throw mark.isEmpty() && !entries(output).isEmpty() ? alreadyExists(output) : superseded();
+            throw mark.isEmpty() && !entries(output).isEmpty() ? OutputDirectory.alreadyExists(output) : superseded();
         }
     }
 

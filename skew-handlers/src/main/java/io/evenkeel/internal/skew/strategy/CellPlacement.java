@@ -68,8 +68,8 @@ final class CellPlacement {
      * Returns a grid with enough cells that each has a quarter of a share, laid out so that the fewest rows are copied.
      */
     private static Grid cut(JoinType type, KeyCounts counts, double share, int mostCells) {
-        boolean copiesLeft = Legality.mayCopy(type, Side.LEFT);
-        boolean copiesRight = Legality.mayCopy(type, Side.RIGHT);
+        boolean copiesLeft = Legality.mayReplicate(type, Side.LEFT);
+        boolean copiesRight = Legality.mayReplicate(type, Side.RIGHT);
         double spread = (copiesRight ? counts.left() : 1) * (copiesLeft ? counts.right() : 1);
         int cells = (int) Math.max(
                 1, Math.min(Math.min(mostCells, spread), Math.ceil(CELLS_PER_SHARE * counts.work(type) / share)));

@@ -70,7 +70,7 @@ final class JoinRewrite<K, V, W> {
     }
 
     private boolean mayBroadcast(SkewStep.BroadcastSide step, Side side) {
-        return step.side().orElse(side) == side && Legality.mayCopy(type, side);
+        return step.side().orElse(side) == side && Legality.mayReplicate(type, side);
     }
 
     private void drop(List<Object> keys) {
@@ -88,7 +88,7 @@ final class JoinRewrite<K, V, W> {
 
     /** Tries a broadcast and then splitting, as far as each is legal. */
     private void auto() {
-        if (Legality.mayCopy(type, Side.LEFT) || Legality.mayCopy(type, Side.RIGHT)) {
+        if (Legality.mayReplicate(type, Side.LEFT) || Legality.mayReplicate(type, Side.RIGHT)) {
             ByteSize threshold = AutomaticBroadcast.of(rewriting.configuration(), rewriting.slots())
                     .limit();
             take(new SkewStep.BroadcastSide(Optional.empty(), Optional.of(threshold)));

@@ -27,7 +27,7 @@ final class Legality {
     private Legality() {}
 
     /** Returns whether rows of this side may be copied. */
-    static boolean mayCopy(JoinType type, Side copied) {
+    static boolean mayReplicate(JoinType type, Side copied) {
         return switch (copied) {
             case RIGHT -> !type.keepsRight();
             case LEFT -> !type.keepsLeft() && type.emitsPairs();
@@ -41,7 +41,7 @@ final class Legality {
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this side may not be copied
      */
     static void requireCopy(CallSite site, String strategy, JoinType type, Side copied) {
-        if (!mayCopy(type, copied)) {
+        if (!mayReplicate(type, copied)) {
             throw illegal(site, strategy, type, copied.name().toLowerCase(Locale.ROOT) + " side");
         }
     }
@@ -52,14 +52,14 @@ final class Legality {
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if neither side may be copied
      */
     static void requireAnyCopy(CallSite site, String strategy, JoinType type) {
-        if (!mayCopy(type, Side.LEFT) && !mayCopy(type, Side.RIGHT)) {
+        if (!mayReplicate(type, Side.LEFT) && !mayReplicate(type, Side.RIGHT)) {
             throw illegal(site, strategy, type, "rows of either side");
         }
     }
 
     private static EngineException illegal(CallSite site, String strategy, JoinType type, String copied) {
-        boolean left = mayCopy(type, Side.LEFT);
-        boolean right = mayCopy(type, Side.RIGHT);
+        boolean left = mayReplicate(type, Side.LEFT);
+        boolean right = mayReplicate(type, Side.RIGHT);
         String way = left || right
                 ? "only the " + (left ? "left" : "right") + " side can be replicated"
                 : "no side can be replicated: use Skew.partitions(n) or Skew.dropKeys(…), or make it two joins";

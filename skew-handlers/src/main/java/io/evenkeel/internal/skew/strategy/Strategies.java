@@ -33,7 +33,7 @@ public final class Strategies implements SkewStrategies {
         Side small = right <= left ? Side.RIGHT : Side.LEFT;
         return AutomaticBroadcast.of(rewriting.configuration(), rewriting.slots())
                 .limit(Math.min(left, right), Math.max(left, right))
-                .filter(limit -> Legality.mayCopy(type, small))
+                .filter(limit -> Legality.mayReplicate(type, small))
                 .map(limit -> Skew.broadcast(small, limit));
     }
 

@@ -54,9 +54,9 @@ final class CellPlacementTest {
                 double cell = counts.work(type, grid);
                 assertThat(new HashSet<>(grid.reducers())).hasSize(grid.cells());
                 assertThat(grid.cells()).isLessThanOrEqualTo(Math.min(reducers, mostCells));
-                assertThat(Legality.mayCopy(type, Side.RIGHT) || grid.lines() == 1)
+                assertThat(Legality.mayReplicate(type, Side.RIGHT) || grid.lines() == 1)
                         .isTrue();
-                assertThat(Legality.mayCopy(type, Side.LEFT) || grid.columns() == 1)
+                assertThat(Legality.mayReplicate(type, Side.LEFT) || grid.columns() == 1)
                         .isTrue();
                 grid.reducers().forEach(reducer -> loads[reducer] += cell);
                 largest = Math.max(largest, cell);
