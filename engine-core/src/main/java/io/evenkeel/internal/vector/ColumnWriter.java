@@ -10,8 +10,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies Java objects into the columns of a batch. Writers form a tree that mirrors the batch's {@link RowType}. Public only
- * for {@link RecordSplitter}'s generated subclasses. Confined to the task's thread.
+ * Copies Java objects into the columns of a batch. Writers form a tree that mirrors the batch's {@link RowType}.
+ * Confined to the task's thread.
  */
 public abstract class ColumnWriter {
 
@@ -20,8 +20,8 @@ public abstract class ColumnWriter {
 
     ColumnWriter() {}
 
-    /** Returns a writer for all columns of a batch. */
-    static ColumnWriter of(Batch target) {
+    /** Returns a writer for all columns of a batch. It must be {@link #reset} before the first row. */
+    public static ColumnWriter of(Batch target) {
         RowType type = target.rowType();
         return switch (type.kind()) {
             case NUMBER -> type.type() == long.class ? new OfLongs(target) : new OfNumbers(target);
@@ -51,7 +51,7 @@ public abstract class ColumnWriter {
     abstract void writeAbsent(int position);
 
     /** Prepares for a new batch. */
-    void reset() {}
+    public void reset() {}
 
     private abstract static class OfColumn extends ColumnWriter {
 
@@ -144,7 +144,7 @@ public abstract class ColumnWriter {
         }
 
         @Override
-        void reset() {
+        public void reset() {
             column.ownEmptyFlatDictionary(codec);
             dictionary = column.dictionary();
         }
@@ -211,7 +211,7 @@ public abstract class ColumnWriter {
         }
 
         @Override
-        void reset() {
+        public void reset() {
             present.reset();
         }
     }
@@ -232,7 +232,7 @@ public abstract class ColumnWriter {
         }
 
         @Override
-        final void reset() {
+        public final void reset() {
             for (ColumnWriter part : parts) {
                 part.reset();
             }

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
@@ -11,6 +10,7 @@ import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.ColumnWriter;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ final class BatchProjection {
     /** The test that {@code Row}s must pass to be taken in parts; null for other forms. */
     private final @Nullable RowColumns rowColumns;
 
-    private final ByteWriter scratch = new ByteWriter(0);
+    /** Created when the first object is encoded. */
+    private @Nullable ColumnWriter writer;
 
     BatchProjection(RecordLoops records, RowForm form, Batch into) {
         this.records = records;
@@ -194,16 +195,18 @@ final class BatchProjection {
 
     private boolean encode(Vector[] columns, int[] positions, int count) {
         IntFunction<@Nullable Object> values = values(columns);
+        ColumnWriter output = writer == null ? ColumnWriter.of(into) : writer;
+        writer = output;
+        output.reset();
         long bytes = 0;
-        into.size(0);
         for (int row = 0; row < count; row++) {
-            Object value = values.apply(positions[row]);
-            if (bytes > Batch.MAX_BYTES || !into.codec().accepts(value)) {
+            long written = bytes > Batch.MAX_BYTES ? -1 : output.write(values.apply(positions[row]), row);
+            if (written < 0) {
                 return false;
             }
-            into.add(value, scratch);
-            bytes += scratch.position();
+            bytes += written;
         }
+        into.size(count);
         into.settle();
         return true;
     }
