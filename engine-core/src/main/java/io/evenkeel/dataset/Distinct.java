@@ -35,7 +35,7 @@ final class Distinct {
     /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
         if (SetOperands.needsSqlKeys(node)) {
-            return bySqlKeys(session, node, site);
+            return bySqlKeys(session, node, SetOperands.comparedValues(node, node), site);
         }
         return rows(
                 session,
@@ -51,8 +51,9 @@ final class Distinct {
     }
 
     /** Returns the one with most digits of the rows that SQL treats as equal, in whichever order they arrive. */
-    private static PlanNode bySqlKeys(EngineSession session, PlanNode node, CallSite site) {
-        return selected(session, node, SameValue.function(), GroupKeys.ORIGINAL, Determinism.DETERMINATE, site);
+    private static PlanNode bySqlKeys(
+            EngineSession session, PlanNode node, SerializableFunction<Object, Object> compared, CallSite site) {
+        return selected(session, node, compared, GroupKeys.ORIGINAL, Determinism.DETERMINATE, site);
     }
 
     private static PlanNode selected(
@@ -74,7 +75,8 @@ final class Distinct {
     /** Returns the rows of {@code node} that do not occur in {@code other}. */
     static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         if (SetOperands.needsSqlKeys(node, other)) {
-            return joinedBySqlKeys(session, node, other, JoinType.SUBTRACT, site);
+            return joinedBySqlKeys(
+                    session, node, other, SetOperands.comparedValues(node, other), JoinType.SUBTRACT, site);
         }
         return rows(
                 session,
@@ -89,7 +91,9 @@ final class Distinct {
     /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         if (SetOperands.needsSqlKeys(node, other)) {
-            return joinedBySqlKeys(session, bySqlKeys(session, node, site), other, JoinType.SEMI, site);
+            SerializableFunction<Object, Object> compared = SetOperands.comparedValues(node, other);
+            return joinedBySqlKeys(
+                    session, bySqlKeys(session, node, compared, site), other, compared, JoinType.SEMI, site);
         }
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));
@@ -104,9 +108,15 @@ final class Distinct {
 
     /** Returns the rows of {@code node}, unchanged, that a join by their SQL keys selects. */
     private static PlanNode joinedBySqlKeys(
-            EngineSession session, PlanNode node, PlanNode other, JoinType type, CallSite site) {
+            EngineSession session,
+            PlanNode node,
+            PlanNode other,
+            SerializableFunction<Object, Object> compared,
+            JoinType type,
+            CallSite site) {
         // A semi join would not match a null key.
-        SerializableFunction<Object, Object> key = new StateFunction(row -> row == null ? "" : SqlKeys.of(row));
+        SerializableFunction<Object, Object> key =
+                new StateFunction(row -> row == null ? "" : SqlKeys.of(compared.apply(row)));
         List<Side> sides = List.of(new Side(node, key, SameValue.function(), Optional.empty()), side(other, key, true));
         return new PipeNode(
                 session.newNode(),

@@ -6,11 +6,14 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.TableLayout;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
@@ -87,6 +90,17 @@ final class SetOperands {
     /** Returns whether a plan has rows whose equal numbers may differ in class or scale. */
     static boolean needsSqlKeys(PlanNode rows) {
         return SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows));
+    }
+
+    /**
+     * Returns the function of the values whose SQL keys are compared. If the schemas are known, all structs have been
+     * converted to those of the first input, except for those that an {@code ANY} column may hold.
+     */
+    static SerializableFunction<Object, Object> comparedValues(PlanNode first, PlanNode second) {
+        return SchemaLineage.contains(SchemaLineage.possible(first), ColumnType.ANY)
+                        && !SchemaLineage.possible(second).isEmpty()
+                ? new StateFunction(NamedFields::ofColumns)
+                : SameValue.function();
     }
 
     private static boolean hasRows(PlanNode node) {

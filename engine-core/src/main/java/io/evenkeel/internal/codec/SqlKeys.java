@@ -34,8 +34,11 @@ public final class SqlKeys {
         }
     };
 
-    /** The key of a list or a row. */
+    /** The key of a list. */
     record Elements(int size, Object keys) {}
+
+    /** The key of a row, which never equals a list. */
+    record Columns(int size, Object keys) {}
 
     /** The key of a record, whose own class may not be able to hold the keys of its components. */
     record Components(String type, Object keys) {}
@@ -91,15 +94,19 @@ public final class SqlKeys {
         } else if (value instanceof Record) {
             return converts(value.getClass()) ? ofRecord(value) : value;
         } else if (value instanceof Row row) {
-            return of(row.values());
+            return new Columns(row.schema().size(), ofEach(row.values()));
         } else if (value instanceof List<?> list) {
-            List<Object> keys = new ArrayList<>(list.size());
-            list.forEach(element -> keys.add(of(element)));
-            return new Elements(keys.size(), tuple(keys));
+            return new Elements(list.size(), ofEach(list));
         } else if (value instanceof Map<?, ?> map) {
             return ofMap(map);
         }
         return value instanceof Optional<?> optional ? optional.map(SqlKeys::of) : SqlOrder.asInstant(value);
+    }
+
+    private static Object ofEach(List<?> values) {
+        List<Object> keys = new ArrayList<>(values.size());
+        values.forEach(value -> keys.add(of(value)));
+        return tuple(keys);
     }
 
     /** A map with two keys that SQL treats as equal stays as it is, so that it loses no entry. */

@@ -119,18 +119,20 @@ public final class SchemaLineage {
      * schemas or a column leaves these open.
      */
     public static boolean mixesNumbers(List<Schema> schemas) {
-        return schemas.size() > 1 || schemas.stream().anyMatch(SchemaLineage::hasOpenNumbers);
+        return schemas.size() > 1 || contains(schemas, ColumnType.DECIMAL) || contains(schemas, ColumnType.ANY);
     }
 
-    private static boolean hasOpenNumbers(Schema schema) {
-        return schema.columns().stream().map(Schema.Column::type).anyMatch(SchemaLineage::hasOpenNumbers);
+    /** Returns whether one of the schemas has a type at any depth. */
+    public static boolean contains(List<Schema> schemas, ColumnType wanted) {
+        return schemas.stream()
+                .flatMap(schema -> schema.columns().stream())
+                .anyMatch(column -> contains(column.type(), wanted));
     }
 
-    private static boolean hasOpenNumbers(ColumnType type) {
-        return type.equals(ColumnType.DECIMAL)
-                || type.equals(ColumnType.ANY)
-                || type.arguments().stream().anyMatch(SchemaLineage::hasOpenNumbers)
-                || type.fields().filter(SchemaLineage::hasOpenNumbers).isPresent();
+    private static boolean contains(ColumnType type, ColumnType wanted) {
+        return type.equals(wanted)
+                || type.arguments().stream().anyMatch(argument -> contains(argument, wanted))
+                || contains(type.fields().stream().toList(), wanted);
     }
 
     private List<Schema> follow(PlanNode root) {

@@ -15,6 +15,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How set operations and joins match the columns of rows with a schema. */
@@ -134,6 +136,58 @@ class RowComparisonsTest extends SchemaRowsFixture {
         assertThat(mixed.subtract(numbers).map(Row::toString).collect())
                 .containsExactlyInAnyOrder("{p=[[a]]}", "{p=[[true, 2]]}");
         assertThat(numbers.intersection(mixed).map(Row::toString).collect()).containsExactly("{p=[[1]]}");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void aStructNeverEqualsAListOfItsValues() throws IOException {
+        Dataset<Row> mixed = json("{'p':[1,2]}\n{'p':7}");
+        Dataset<Row> struct = json("{'p':{'a':1,'b':2}}");
+
+        assertThat(mixed.intersection(struct).collect()).isEmpty();
+        assertThat(mixed.subtract(struct).count()).isEqualTo(2);
+        assertThat(mixed.union(struct).distinct().count()).isEqualTo(3);
+        assertThat(json("{'p':[1,2]}").union(struct).distinct().count()).isEqualTo(2);
+        assertThat(mixed.union(struct).distinctBy(row -> row.get("p")).count()).isEqualTo(3);
+        assertThat(mixed.semiJoin(struct, row -> row.select("p"), row -> row.select("p"))
+                        .collect())
+                .isEmpty();
+    }
+
+    private record Holder(Object p) {}
+
+    private record Size(long width, long height) {}
+
+    private record TurnedSize(int height, int width) {}
+
+    private record Point(long x, long y) {}
+
+    private Dataset<Row> holding(Object... values) {
+        return session.of(Stream.of(values).map(Holder::new).toList()).toRows();
+    }
+
+    @Test
+    void setOperationsMatchTheStructsOfAnAnyColumnByName() {
+        List<UnaryOperator<Object>> containers = List.of(value -> value, List::of, Holder::new);
+        for (UnaryOperator<Object> in : containers) {
+            Dataset<Row> mixed = holding(in.apply(new Size(1, 2)), in.apply("x"));
+            Object same = in.apply(new TurnedSize(2, 1));
+            Object swapped = in.apply(new TurnedSize(1, 2));
+            Object renamed = in.apply(new Point(1, 2));
+            Row first = mixed.first();
+
+            assertThat(mixed.intersection(holding(same)).collect()).containsExactly(first);
+            assertThat(mixed.intersection(holding(same, in.apply("y"))).collect())
+                    .containsExactly(first);
+            assertThat(mixed.intersection(holding(swapped)).collect()).isEmpty();
+            assertThat(mixed.subtract(holding(swapped, renamed, in.apply("y"))).count())
+                    .isEqualTo(2);
+            assertThat(mixed.subtract(holding(same)).collect()).hasSize(1).doesNotContain(first);
+            assertThat(mixed.union(holding(same, swapped, renamed, in.apply("x")))
+                            .distinct()
+                            .count())
+                    .isEqualTo(4);
+        }
     }
 
     @Test
