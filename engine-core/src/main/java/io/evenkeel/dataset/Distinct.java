@@ -1,7 +1,6 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
@@ -9,7 +8,6 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinType;
@@ -35,7 +33,7 @@ final class Distinct {
     /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
         if (SetOperands.needsSqlKeys(node)) {
-            return bySqlKeys(session, node, SetOperands.comparedValues(node, node), site);
+            return bySqlKeys(session, node, SetOperands.sqlKeys(node), site);
         }
         return rows(
                 session,
@@ -47,23 +45,23 @@ final class Distinct {
     static PlanNode byKey(EngineSession session, PlanNode node, SerializableFunction<?, ?> key, CallSite site) {
         Determinism determinism =
                 node.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;
-        return selected(session, node, key, GroupKeys.FIRST_ROW, determinism, site);
+        return selected(session, node, ComparedValues.keys(key), GroupKeys.FIRST_ROW, determinism, site);
     }
 
     /** Returns the one with most digits of the rows that SQL treats as equal, in whichever order they arrive. */
     private static PlanNode bySqlKeys(
-            EngineSession session, PlanNode node, SerializableFunction<Object, Object> compared, CallSite site) {
-        return selected(session, node, compared, GroupKeys.ORIGINAL, Determinism.DETERMINATE, site);
+            EngineSession session, PlanNode node, SerializableFunction<Object, Object> key, CallSite site) {
+        return selected(session, node, key, GroupKeys.ORIGINAL, Determinism.DETERMINATE, site);
     }
 
     private static PlanNode selected(
             EngineSession session,
             PlanNode node,
-            SerializableFunction<?, ?> key,
+            SerializableFunction<Object, Object> key,
             Combiner<Object, Object> selection,
             Determinism determinism,
             CallSite site) {
-        Side side = new Side(node, ComparedValues.keys(key), SameValue.function(), Optional.of(selection));
+        Side side = new Side(node, key, SameValue.function(), Optional.of(selection));
         return new PipeNode(
                 session.newNode(),
                 site,
@@ -75,8 +73,7 @@ final class Distinct {
     /** Returns the rows of {@code node} that do not occur in {@code other}. */
     static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         if (SetOperands.needsSqlKeys(node, other)) {
-            return joinedBySqlKeys(
-                    session, node, other, SetOperands.comparedValues(node, other), JoinType.SUBTRACT, site);
+            return joinedBySqlKeys(session, node, other, SetOperands.sqlKeys(node, other), JoinType.SUBTRACT, site);
         }
         return rows(
                 session,
@@ -91,9 +88,8 @@ final class Distinct {
     /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         if (SetOperands.needsSqlKeys(node, other)) {
-            SerializableFunction<Object, Object> compared = SetOperands.comparedValues(node, other);
-            return joinedBySqlKeys(
-                    session, bySqlKeys(session, node, compared, site), other, compared, JoinType.SEMI, site);
+            SerializableFunction<Object, Object> key = SetOperands.sqlKeys(node, other);
+            return joinedBySqlKeys(session, bySqlKeys(session, node, key, site), other, key, JoinType.SEMI, site);
         }
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));
@@ -111,12 +107,9 @@ final class Distinct {
             EngineSession session,
             PlanNode node,
             PlanNode other,
-            SerializableFunction<Object, Object> compared,
+            SerializableFunction<Object, Object> key,
             JoinType type,
             CallSite site) {
-        // A semi join would not match a null key.
-        SerializableFunction<Object, Object> key =
-                new StateFunction(row -> row == null ? "" : SqlKeys.of(compared.apply(row)));
         List<Side> sides = List.of(new Side(node, key, SameValue.function(), Optional.empty()), side(other, key, true));
         return new PipeNode(
                 session.newNode(),

@@ -93,7 +93,7 @@ record JoinKeyType(
         return isSequence() || type == Pair.class || type == Map.class;
     }
 
-    /** Rows and lists have the same keys. */
+    /** A key of several fields may be a row on one side and a list on the other. */
     private boolean isSequence() {
         return type == Row.class || type == List.class;
     }

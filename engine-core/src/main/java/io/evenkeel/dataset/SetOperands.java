@@ -3,10 +3,10 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
-import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
@@ -58,7 +58,7 @@ final class SetOperands {
         if (left.isEmpty() || (right.size() == 1 && right.equals(left))) {
             return List.of(first.node, second.node);
         }
-        boolean byName = matchByName(left, right);
+        boolean byName = haveSameNames(left) && matchByName(left, right);
         if (!byName
                 && !Stream.concat(left.stream(), right.stream())
                         .allMatch(schema -> schema.size() == left.get(0).size())) {
@@ -93,14 +93,31 @@ final class SetOperands {
     }
 
     /**
-     * Returns the function of the values whose SQL keys are compared. If the schemas are known, all structs have been
-     * converted to those of the first input, except for those that an {@code ANY} column may hold.
+     * Returns the function of the SQL keys of {@code distinct}. Structs in {@code ANY} columns have no common schema, so they are
+     * compared by name, unless a union has matched the columns by position.
      */
-    static SerializableFunction<Object, Object> comparedValues(PlanNode first, PlanNode second) {
-        return SchemaLineage.contains(SchemaLineage.possible(first), ColumnType.ANY)
-                        && !SchemaLineage.possible(second).isEmpty()
-                ? new StateFunction(NamedFields::ofColumns)
-                : SameValue.function();
+    static SerializableFunction<Object, Object> sqlKeys(PlanNode rows) {
+        List<Schema> schemas = SchemaLineage.possible(rows);
+        return sqlKeys(haveSameNames(schemas) && SchemaLineage.contains(schemas, ColumnType.ANY));
+    }
+
+    /**
+     * Returns the function of the SQL keys of a comparison. Positions identify the fields of a struct only if both inputs were
+     * converted to one schema that has its type.
+     */
+    static SerializableFunction<Object, Object> sqlKeys(PlanNode first, PlanNode second) {
+        List<Schema> schemas = SchemaLineage.possible(first);
+        return sqlKeys(!SchemaLineage.possible(second).isEmpty()
+                && (schemas.size() > 1 || SchemaLineage.contains(schemas, ColumnType.ANY)));
+    }
+
+    private static SerializableFunction<Object, Object> sqlKeys(boolean structsByName) {
+        // A semi join would not match a null key.
+        return new StateFunction(row -> row == null ? "" : SqlKeys.ofSetMember(row, structsByName));
+    }
+
+    private static boolean haveSameNames(List<Schema> schemas) {
+        return schemas.stream().map(Schema::names).distinct().count() == 1;
     }
 
     private static boolean hasRows(PlanNode node) {

@@ -37,11 +37,27 @@ public final class SqlKeys {
     /** The key of a list. */
     record Elements(int size, Object keys) {}
 
-    /** The key of a row, which never equals a list. */
+    /** The key of a row that is compared by position. */
     record Columns(int size, Object keys) {}
+
+    /** The key of a row that is compared by name. */
+    record Fields(Map<String, Object> keys) {}
 
     /** The key of a record, whose own class may not be able to hold the keys of its components. */
     record Components(String type, Object keys) {}
+
+    /** What a key is for. */
+    private enum Use {
+        VALUE,
+        /** A key of several fields may be a row on one side and a list on the other. */
+        JOIN,
+        SET,
+        SET_BY_NAME;
+
+        Use ofElements() {
+            return this == JOIN ? VALUE : this;
+        }
+    }
 
     private SqlKeys() {}
 
@@ -85,42 +101,78 @@ public final class SqlKeys {
 
     /** Returns the key of any value. */
     public static Object of(Object value) {
+        return of(value, Use.VALUE);
+    }
+
+    /**
+     * Returns the key of a row in a set operation, in which times at different offsets differ.
+     *
+     * @param structsByName whether nested rows are compared by the names of their fields, of which a null one counts as missing
+     */
+    public static Object ofSetMember(Object row, boolean structsByName) {
+        return structsByName && row instanceof Row columns
+                ? new Columns(columns.schema().size(), ofEach(columns.values(), Use.SET_BY_NAME))
+                : of(row, Use.SET);
+    }
+
+    private static Object of(Object value, Use use) {
         if (value == null || value instanceof String || value instanceof Long) {
             return value;
         } else if (value instanceof Number number) {
             return ofNumber(number);
         } else if (value instanceof Pair<?, ?> pair) {
-            return new Pair<>(of(pair.key()), of(pair.value()));
+            return new Pair<>(of(pair.key(), use), of(pair.value(), use));
         } else if (value instanceof Record) {
-            return converts(value.getClass()) ? ofRecord(value) : value;
+            return converts(value.getClass()) ? ofRecord(value, use) : value;
         } else if (value instanceof Row row) {
-            return new Columns(row.schema().size(), ofEach(row.values()));
+            return ofRow(row, use);
         } else if (value instanceof List<?> list) {
-            return new Elements(list.size(), ofEach(list));
+            return new Elements(list.size(), ofEach(list, use.ofElements()));
         } else if (value instanceof Map<?, ?> map) {
-            return ofMap(map);
+            return ofMap(map, use.ofElements());
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(present -> of(present, use));
         }
-        return value instanceof Optional<?> optional ? optional.map(SqlKeys::of) : SqlOrder.asInstant(value);
+        return use == Use.VALUE || use == Use.JOIN ? SqlOrder.asInstant(value) : value;
     }
 
-    private static Object ofEach(List<?> values) {
+    private static Object ofRow(Row row, Use use) {
+        if (use == Use.JOIN) {
+            return of(row.values(), use);
+        } else if (use != Use.SET_BY_NAME) {
+            return new Columns(row.schema().size(), ofEach(row.values(), use));
+        }
+        Map<String, Object> keys = new HashMap<>();
+        for (int i = 0; i < row.schema().size(); i++) {
+            if (row.get(i) != null) {
+                keys.put(row.schema().column(i).name(), of(row.get(i), use));
+            }
+        }
+        return new Fields(keys);
+    }
+
+    private static Object ofEach(List<?> values, Use use) {
         List<Object> keys = new ArrayList<>(values.size());
-        values.forEach(value -> keys.add(of(value)));
+        values.forEach(value -> keys.add(of(value, use)));
         return tuple(keys);
     }
 
-    /** A map with two keys that SQL treats as equal stays as it is, so that it loses no entry. */
-    private static Object ofMap(Map<?, ?> map) {
+    /** A map with two keys that SQL treats as equal keeps its own keys, so that it loses no entry. */
+    private static Object ofMap(Map<?, ?> map, Use use) {
         Map<Object, Object> keys = new HashMap<>();
-        map.forEach((key, mapped) -> keys.put(of(key), of(mapped)));
+        map.forEach((key, mapped) -> keys.put(of(key, use), of(mapped, use)));
+        if (keys.size() < map.size()) {
+            keys.clear();
+            map.forEach((key, mapped) -> keys.put(key, of(mapped, use)));
+        }
         return keys.size() == map.size() ? keys : map;
     }
 
-    private static Object ofRecord(Object value) {
+    private static Object ofRecord(Object value, Use use) {
         List<Object> keys = new ArrayList<>();
         for (RecordShape.Component component : RecordShape.of(value.getClass()).components()) {
             Object part = component.valueOf(value);
-            keys.add(isScalar(component.type()) ? ofScalar(part) : converts(component.type()) ? of(part) : part);
+            keys.add(isScalar(component.type()) ? ofScalar(part) : converts(component.type()) ? of(part, use) : part);
         }
         return new Components(StoredNames.of(value.getClass()), tuple(keys));
     }
@@ -168,7 +220,7 @@ public final class SqlKeys {
      * struct or a list in a column of a row is one value, whose own nulls match.
      */
     public static Object ofJoin(Object value) {
-        return hasNull(value) ? null : of(value);
+        return hasNull(value) ? null : of(value, Use.JOIN);
     }
 
     private static boolean hasNull(Object value) {

@@ -8,10 +8,13 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -154,6 +157,52 @@ class RowComparisonsTest extends SchemaRowsFixture {
                 .isEmpty();
     }
 
+    @Test
+    void aRowAndAListOfTheSameFieldsAreEqualJoinKeys() throws IOException {
+        Dataset<Row> rows = json("{'a':1,'b':2}\n{'a':3,'b':4}");
+        Dataset<Point> points = session.of(List.of(new Point(1, 2)));
+
+        assertThat(rows.semiJoin(points, row -> row.select("a", "b"), point -> List.of(point.x(), point.y()))
+                        .map(Row::toString)
+                        .collect())
+                .containsExactly("{a=1, b=2}");
+        assertThat(points.antiJoin(rows, point -> Pair.of(1, List.of(point.x(), point.y())), row -> Pair.of(1, row))
+                        .collect())
+                .isEmpty();
+    }
+
+    @Test
+    void setOperationsTellOffsetsApartWhateverTheOtherColumnsAre() {
+        OffsetDateTime noon = OffsetDateTime.parse("2026-01-05T12:00Z");
+        for (ColumnType other : List.of(ColumnType.LONG, ColumnType.DECIMAL, ColumnType.ANY)) {
+            Schema schema =
+                    Schema.of().with("t", ColumnType.of(OffsetDateTime.class)).with("n", other);
+            Dataset<Row> first = session.of(List.of(List.of(noon, 1L))).toRows(schema);
+            Dataset<Row> second = session.of(List.of(List.of(noon.withOffsetSameInstant(ZoneOffset.ofHours(1)), 1L)))
+                    .toRows(schema);
+
+            assertThat(first.union(second).union(first).distinct().count()).isEqualTo(2);
+            assertThat(first.subtract(second).count()).isOne();
+            assertThat(first.intersection(second).count()).isZero();
+        }
+    }
+
+    @Test
+    void aUnionByPositionIsComparedByPosition() throws IOException {
+        Dataset<Row> flat = json("{'x':1,'y':2}").union(json("{'y':8,'z':9}"));
+        Dataset<Row> wider = json("{'x':null,'y':1,'z':2}");
+        Dataset<Row> nested = json("{'p':{'a':1,'b':2}}").union(json("{'q':{'b':8,'a':9}}"));
+
+        assertThatThrownBy(() -> flat.intersection(wider)).hasMessageContaining("neither by name nor by position");
+        assertThat(flat.subtract(json("{'y':1,'z':2}")).map(Row::toString).collect())
+                .containsExactly("{y=8, z=9}");
+        assertThat(nested.intersection(json("{'p':{'a':2,'b':1}}")).collect()).isEmpty();
+        assertThat(nested.subtract(json("{'p':{'a':9,'b':8}}"))
+                        .map(Row::toString)
+                        .collect())
+                .containsExactly("{p={a=1, b=2}}");
+    }
+
     private record Holder(Object p) {}
 
     private record Size(long width, long height) {}
@@ -168,7 +217,8 @@ class RowComparisonsTest extends SchemaRowsFixture {
 
     @Test
     void setOperationsMatchTheStructsOfAnAnyColumnByName() {
-        List<UnaryOperator<Object>> containers = List.of(value -> value, List::of, Holder::new);
+        List<UnaryOperator<Object>> containers =
+                List.of(value -> value, List::of, Holder::new, key -> Map.of(key, "v"));
         for (UnaryOperator<Object> in : containers) {
             Dataset<Row> mixed = holding(in.apply(new Size(1, 2)), in.apply("x"));
             Object same = in.apply(new TurnedSize(2, 1));
