@@ -251,16 +251,15 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     public Dataset<T> intersection(Dataset<T> other) {
         requireSameSession("intersection", other);
         CallSite site = CallSites.of("intersection");
-        List<PlanNode> inputs = SetOperands.ofComparison(this, other, site);
-        return new Dataset<>(session, Distinct.intersection(session, inputs.get(0), inputs.get(1), site));
+        return new Dataset<>(
+                session, Distinct.intersection(session, SetOperands.ofComparison(this, other, site), site));
     }
 
     /** Returns the rows that do not occur in {@code other}, including duplicates. Rows are compared like keys. */
     public Dataset<T> subtract(Dataset<T> other) {
         requireSameSession("subtract", other);
         CallSite site = CallSites.of("subtract");
-        List<PlanNode> inputs = SetOperands.ofComparison(this, other, site);
-        return new Dataset<>(session, Distinct.subtract(session, inputs.get(0), inputs.get(1), site));
+        return new Dataset<>(session, Distinct.subtract(session, SetOperands.ofComparison(this, other, site), site));
     }
 
     /**

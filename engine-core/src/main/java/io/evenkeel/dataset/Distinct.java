@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /**
  * Plans set operations. Each row becomes a key, with a primitive placeholder as its value, unless it
- * {@link SetOperands#needsSqlKeys needs a SQL key}. Stateless.
+ * {@link SetOperands#sqlKeys needs a SQL key}. Stateless.
  */
 final class Distinct {
 
@@ -32,8 +32,9 @@ final class Distinct {
 
     /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
-        if (SetOperands.needsSqlKeys(node)) {
-            return bySqlKeys(session, node, SetOperands.sqlKeys(node), site);
+        Optional<SerializableFunction<Object, Object>> sqlKeys = SetOperands.sqlKeys(node);
+        if (sqlKeys.isPresent()) {
+            return bySqlKeys(session, node, sqlKeys.get(), site);
         }
         return rows(
                 session,
@@ -70,10 +71,12 @@ final class Distinct {
                 determinism);
     }
 
-    /** Returns the rows of {@code node} that do not occur in {@code other}. */
-    static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
-        if (SetOperands.needsSqlKeys(node, other)) {
-            return joinedBySqlKeys(session, node, other, SetOperands.sqlKeys(node, other), JoinType.SUBTRACT, site);
+    /** Returns the rows of the first input that do not occur in the second. */
+    static PlanNode subtract(EngineSession session, SetOperands.Compared inputs, CallSite site) {
+        PlanNode node = inputs.first();
+        PlanNode other = inputs.second();
+        if (inputs.sqlKeys().isPresent()) {
+            return joinedBySqlKeys(session, node, other, inputs.sqlKeys().get(), JoinType.SUBTRACT, site);
         }
         return rows(
                 session,
@@ -86,9 +89,11 @@ final class Distinct {
     }
 
     /** Returns the distinct rows that occur in both inputs. */
-    static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
-        if (SetOperands.needsSqlKeys(node, other)) {
-            SerializableFunction<Object, Object> key = SetOperands.sqlKeys(node, other);
+    static PlanNode intersection(EngineSession session, SetOperands.Compared inputs, CallSite site) {
+        PlanNode node = inputs.first();
+        PlanNode other = inputs.second();
+        if (inputs.sqlKeys().isPresent()) {
+            SerializableFunction<Object, Object> key = inputs.sqlKeys().get();
             return joinedBySqlKeys(session, bySqlKeys(session, node, key, site), other, key, JoinType.SEMI, site);
         }
         PlanNode groups = Reductions.plan(

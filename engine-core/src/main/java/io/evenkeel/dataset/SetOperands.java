@@ -17,6 +17,7 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,13 @@ import java.util.stream.Stream;
  * union of columns without a common type. Stateless.
  */
 final class SetOperands {
+
+    /**
+     * The inputs of an intersection or a subtraction.
+     *
+     * @param sqlKeys the function of the keys of their rows; empty if the rows are compared as they are
+     */
+    record Compared(PlanNode first, PlanNode second, Optional<SerializableFunction<Object, Object>> sqlKeys) {}
 
     private SetOperands() {}
 
@@ -52,13 +60,17 @@ final class SetOperands {
      *
      * @throws EngineException if the columns match neither by name nor by position
      */
-    static List<PlanNode> ofComparison(Dataset<?> first, Dataset<?> second, CallSite site) {
+    static Compared ofComparison(Dataset<?> first, Dataset<?> second, CallSite site) {
         List<Schema> right = SchemaLineage.possible(second.node);
         List<Schema> left = right.isEmpty() ? right : SchemaLineage.possible(first.node);
-        if (left.isEmpty() || (right.size() == 1 && right.equals(left))) {
-            return List.of(first.node, second.node);
+        if (left.isEmpty()) {
+            boolean hasRows = hasRows(first.node) || hasRows(second.node);
+            return new Compared(
+                    first.node, second.node, hasRows ? keysFor(SqlKeys.Use.SET_BY_POSITION) : Optional.empty());
+        } else if (right.size() == 1 && right.equals(left)) {
+            return new Compared(first.node, second.node, sqlKeys(first.node));
         }
-        boolean byName = haveSameNames(left) && matchByName(left, right);
+        boolean byName = matchByName(left, right);
         if (!byName
                 && !Stream.concat(left.stream(), right.stream())
                         .allMatch(schema -> schema.size() == left.get(0).size())) {
@@ -73,51 +85,40 @@ final class SetOperands {
             lefts = checked(first, new ComparableTypes(site.toString(), right.get(0), byName, false), site);
             rights = checked(second, new ComparableTypes(site.toString(), left.get(0), byName, true), site);
         }
-        return List.of(lefts.node, rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))));
+        return new Compared(
+                lefts.node,
+                rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))),
+                sqlKeys(first.node, byName));
     }
 
     private static Dataset<?> checked(Dataset<?> rows, ComparableTypes check, CallSite site) {
         return new Dataset<>(rows.session, rows.pipe(site, new FilterOperator<Row>(check)));
     }
 
-    /** Returns whether the inputs of a comparison have rows whose equal numbers may differ in class or scale. */
-    static boolean needsSqlKeys(PlanNode first, PlanNode second) {
-        boolean areConverted = !SchemaLineage.possible(first).isEmpty()
-                && !SchemaLineage.possible(second).isEmpty();
-        return areConverted ? needsSqlKeys(first) : hasRows(first) || hasRows(second);
-    }
-
-    /** Returns whether a plan has rows whose equal numbers may differ in class or scale. */
-    static boolean needsSqlKeys(PlanNode rows) {
-        return SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows));
+    /** Returns the function of SQL keys if a plan has rows whose equal numbers may differ in class or scale. */
+    static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows) {
+        return sqlKeys(rows, false);
     }
 
     /**
-     * Returns the function of the SQL keys of {@code distinct}. Structs in {@code ANY} columns have no common schema, so they are
-     * compared by name, unless a union has matched the columns by position.
+     * Positions identify the fields of structs only in a single schema without {@code ANY}.
+     *
+     * @param byName whether the other input was matched with the columns of these rows by name
      */
-    static SerializableFunction<Object, Object> sqlKeys(PlanNode rows) {
+    private static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows, boolean byName) {
+        if (!SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows))) {
+            return Optional.empty();
+        }
         List<Schema> schemas = SchemaLineage.possible(rows);
-        return sqlKeys(haveSameNames(schemas) && SchemaLineage.contains(schemas, ColumnType.ANY));
+        if (byName && schemas.stream().map(Schema::names).distinct().count() > 1) {
+            return keysFor(SqlKeys.Use.SET_BY_NAME);
+        }
+        boolean structsDiffer = schemas.size() > 1 || SchemaLineage.contains(schemas, ColumnType.ANY);
+        return keysFor(structsDiffer ? SqlKeys.Use.SET_STRUCTS_BY_NAME : SqlKeys.Use.SET_BY_POSITION);
     }
 
-    /**
-     * Returns the function of the SQL keys of a comparison. Positions identify the fields of a struct only if both inputs were
-     * converted to one schema that has its type.
-     */
-    static SerializableFunction<Object, Object> sqlKeys(PlanNode first, PlanNode second) {
-        List<Schema> schemas = SchemaLineage.possible(first);
-        return sqlKeys(!SchemaLineage.possible(second).isEmpty()
-                && (schemas.size() > 1 || SchemaLineage.contains(schemas, ColumnType.ANY)));
-    }
-
-    private static SerializableFunction<Object, Object> sqlKeys(boolean structsByName) {
-        // A semi join would not match a null key.
-        return new StateFunction(row -> row == null ? "" : SqlKeys.ofSetMember(row, structsByName));
-    }
-
-    private static boolean haveSameNames(List<Schema> schemas) {
-        return schemas.stream().map(Schema::names).distinct().count() == 1;
+    private static Optional<SerializableFunction<Object, Object>> keysFor(SqlKeys.Use use) {
+        return Optional.of(new StateFunction(row -> SqlKeys.ofSetMember(row, use)));
     }
 
     private static boolean hasRows(PlanNode node) {

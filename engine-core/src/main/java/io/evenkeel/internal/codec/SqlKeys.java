@@ -46,17 +46,17 @@ public final class SqlKeys {
     /** The key of a record, whose own class may not be able to hold the keys of its components. */
     record Components(String type, Object keys) {}
 
-    /** What a key is for. */
-    private enum Use {
+    /** What a key is for. In set operations, times at different offsets differ. */
+    public enum Use {
         VALUE,
-        /** A key of several fields may be a row on one side and a list on the other. */
+        /** A row equals a list, since a key of several fields may be written as either. */
         JOIN,
-        SET,
-        SET_BY_NAME;
-
-        Use ofElements() {
-            return this == JOIN ? VALUE : this;
-        }
+        /** A set operation that compares all rows by position. */
+        SET_BY_POSITION,
+        /** A set operation that compares the top-level columns by position, and nested rows by name. */
+        SET_STRUCTS_BY_NAME,
+        /** A set operation that compares all rows by the names of their columns. A null one counts as missing. */
+        SET_BY_NAME
     }
 
     private SqlKeys() {}
@@ -104,15 +104,9 @@ public final class SqlKeys {
         return of(value, Use.VALUE);
     }
 
-    /**
-     * Returns the key of a row in a set operation, in which times at different offsets differ.
-     *
-     * @param structsByName whether nested rows are compared by the names of their fields, of which a null one counts as missing
-     */
-    public static Object ofSetMember(Object row, boolean structsByName) {
-        return structsByName && row instanceof Row columns
-                ? new Columns(columns.schema().size(), ofEach(columns.values(), Use.SET_BY_NAME))
-                : of(row, Use.SET);
+    /** Returns the key of a row in a set operation. That of a null row is not null, since a semi join would not match it. */
+    public static Object ofSetMember(Object row, Use use) {
+        return row == null ? new Columns(-1, "") : of(row, use);
     }
 
     private static Object of(Object value, Use use) {
@@ -127,9 +121,9 @@ public final class SqlKeys {
         } else if (value instanceof Row row) {
             return ofRow(row, use);
         } else if (value instanceof List<?> list) {
-            return new Elements(list.size(), ofEach(list, use.ofElements()));
+            return new Elements(list.size(), ofEach(list, use));
         } else if (value instanceof Map<?, ?> map) {
-            return ofMap(map, use.ofElements());
+            return ofMap(map, use);
         } else if (value instanceof Optional<?> optional) {
             return optional.map(present -> of(present, use));
         }
@@ -140,7 +134,8 @@ public final class SqlKeys {
         if (use == Use.JOIN) {
             return of(row.values(), use);
         } else if (use != Use.SET_BY_NAME) {
-            return new Columns(row.schema().size(), ofEach(row.values(), use));
+            Use nested = use == Use.SET_STRUCTS_BY_NAME ? Use.SET_BY_NAME : use;
+            return new Columns(row.schema().size(), ofEach(row.values(), nested));
         }
         Map<String, Object> keys = new HashMap<>();
         for (int i = 0; i < row.schema().size(); i++) {

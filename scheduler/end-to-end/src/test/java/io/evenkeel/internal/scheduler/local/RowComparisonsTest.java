@@ -152,9 +152,6 @@ class RowComparisonsTest extends SchemaRowsFixture {
         assertThat(mixed.union(struct).distinct().count()).isEqualTo(3);
         assertThat(json("{'p':[1,2]}").union(struct).distinct().count()).isEqualTo(2);
         assertThat(mixed.union(struct).distinctBy(row -> row.get("p")).count()).isEqualTo(3);
-        assertThat(mixed.semiJoin(struct, row -> row.select("p"), row -> row.select("p"))
-                        .collect())
-                .isEmpty();
     }
 
     @Test
@@ -162,6 +159,9 @@ class RowComparisonsTest extends SchemaRowsFixture {
         Dataset<Row> rows = json("{'a':1,'b':2}\n{'a':3,'b':4}");
         Dataset<Point> points = session.of(List.of(new Point(1, 2)));
 
+        assertThat(rows.semiJoin(points, row -> List.of(row), point -> List.of(List.of(point.x(), point.y())))
+                        .count())
+                .isOne();
         assertThat(rows.semiJoin(points, row -> row.select("a", "b"), point -> List.of(point.x(), point.y()))
                         .map(Row::toString)
                         .collect())
@@ -188,12 +188,16 @@ class RowComparisonsTest extends SchemaRowsFixture {
     }
 
     @Test
-    void aUnionByPositionIsComparedByPosition() throws IOException {
+    void aRowOfAUnionByPositionIsMatchedByItsOwnNames() throws IOException {
         Dataset<Row> flat = json("{'x':1,'y':2}").union(json("{'y':8,'z':9}"));
         Dataset<Row> wider = json("{'x':null,'y':1,'z':2}");
         Dataset<Row> nested = json("{'p':{'a':1,'b':2}}").union(json("{'q':{'b':8,'a':9}}"));
 
-        assertThatThrownBy(() -> flat.intersection(wider)).hasMessageContaining("neither by name nor by position");
+        assertThat(flat.intersection(wider).collect()).isEmpty();
+        assertThat(flat.subtract(json("{'z':9,'y':8,'x':null}"))
+                        .map(Row::toString)
+                        .collect())
+                .containsExactly("{x=1, y=2}");
         assertThat(flat.subtract(json("{'y':1,'z':2}")).map(Row::toString).collect())
                 .containsExactly("{y=8, z=9}");
         assertThat(nested.intersection(json("{'p':{'a':2,'b':1}}")).collect()).isEmpty();
@@ -201,6 +205,18 @@ class RowComparisonsTest extends SchemaRowsFixture {
                         .map(Row::toString)
                         .collect())
                 .containsExactly("{p={a=1, b=2}}");
+    }
+
+    @Test
+    void allSetOperationsAgreeOnTheStructsOfAUnionByPosition() throws IOException {
+        Map<String, Long> distinctRows = Map.of("{'b':1,'a':2}", 2L, "{'b':2,'a':1}", 1L, "{'x':1,'y':2}", 2L);
+        for (Map.Entry<String, Long> other : distinctRows.entrySet()) {
+            Dataset<Row> both = json("{'p':{'a':1,'b':2}}").union(json("{'q':" + other.getKey() + "}"));
+
+            assertThat(both.distinct().count()).isEqualTo(other.getValue());
+            assertThat(both.intersection(both).count()).isEqualTo(other.getValue());
+            assertThat(both.subtract(both.distinct()).collect()).isEmpty();
+        }
     }
 
     private record Holder(Object p) {}
