@@ -16,8 +16,10 @@ import io.evenkeel.internal.record.TableLayout;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -79,16 +81,38 @@ final class SetOperands {
                     site + ": the columns " + left + " and " + right
                             + " match neither by name nor by position; select the columns to compare");
         }
-        Dataset<?> lefts = first;
-        Dataset<?> rights = second;
-        if (left.size() == 1 && right.size() == 1) {
-            lefts = checked(first, new ComparableTypes(site.toString(), right.get(0), byName, false), site);
-            rights = checked(second, new ComparableTypes(site.toString(), left.get(0), byName, true), site);
-        }
+        Dataset<?> lefts = checked(
+                first, new ComparableTypes(site.toString(), checkedTypes(right, left, byName), byName, false), site);
+        Dataset<?> rights = checked(
+                second, new ComparableTypes(site.toString(), checkedTypes(left, right, byName), byName, true), site);
         return new Compared(
                 lefts.node,
                 rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))),
                 sqlKeys(first.node, byName));
+    }
+
+    /** Returns the columns of an input, with the type {@code ANY} for those that have several types in it or in the other. */
+    private static Schema checkedTypes(List<Schema> own, List<Schema> other, boolean byName) {
+        List<Schema.Column> columns = new ArrayList<>(own.get(0).columns());
+        for (int i = 0; i < columns.size(); i++) {
+            String name = columns.get(i).name();
+            int position = i;
+            ToIntFunction<Schema> index = schema -> !byName ? position : schema.has(name) ? schema.indexOf(name) : -1;
+            if (hasSeveralTypes(own, index) || hasSeveralTypes(other, index)) {
+                columns.set(i, new Schema.Column(name, ColumnType.ANY));
+            }
+        }
+        return Schema.of(columns);
+    }
+
+    /** @param index returns the position of the column in a schema, or -1 */
+    private static boolean hasSeveralTypes(List<Schema> schemas, ToIntFunction<Schema> index) {
+        return schemas.stream()
+                        .filter(schema -> index.applyAsInt(schema) >= 0)
+                        .map(schema -> schema.column(index.applyAsInt(schema)).type())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static Dataset<?> checked(Dataset<?> rows, ComparableTypes check, CallSite site) {
@@ -97,13 +121,14 @@ final class SetOperands {
 
     /** Returns the function of SQL keys if a plan has rows whose equal numbers may differ in class or scale. */
     static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows) {
-        return sqlKeys(rows, false);
+        List<Schema> schemas = SchemaLineage.possible(rows);
+        return sqlKeys(rows, matchByName(schemas, schemas));
     }
 
     /**
      * Positions identify the fields of structs only in a single schema without {@code ANY}.
      *
-     * @param byName whether the other input was matched with the columns of these rows by name
+     * @param byName whether the columns of these rows are matched by name
      */
     private static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows, boolean byName) {
         if (!SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows))) {

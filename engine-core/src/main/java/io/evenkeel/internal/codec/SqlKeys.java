@@ -152,13 +152,13 @@ public final class SqlKeys {
         return tuple(keys);
     }
 
-    /** A map with two keys that SQL treats as equal keeps its own keys, so that it loses no entry. */
+    /** A map with two keys that SQL treats as equal also keeps its own keys, so that it loses no entry. */
     private static Object ofMap(Map<?, ?> map, Use use) {
         Map<Object, Object> keys = new HashMap<>();
         map.forEach((key, mapped) -> keys.put(of(key, use), of(mapped, use)));
         if (keys.size() < map.size()) {
             keys.clear();
-            map.forEach((key, mapped) -> keys.put(key, of(mapped, use)));
+            map.forEach((key, mapped) -> keys.put(new Pair<>(of(key, use), key), of(mapped, use)));
         }
         return keys.size() == map.size() ? keys : map;
     }

@@ -219,6 +219,40 @@ class RowComparisonsTest extends SchemaRowsFixture {
         }
     }
 
+    @Test
+    void aUnionOfKeyedRowsIsComparedByName() throws IOException {
+        Dataset<Row> both = json("{'x':1,'y':2}")
+                .keyBy(row -> 0)
+                .union(json("{'y':1,'x':2}\n{'y':2,'x':1}").keyBy(row -> 0))
+                .values();
+
+        assertThat(both.distinct().map(row -> row.getLong("x")).collect()).containsExactlyInAnyOrder(1L, 2L);
+        assertThat(both.intersection(both).map(row -> row.getLong("x")).collect())
+                .containsExactlyInAnyOrder(1L, 2L);
+        assertThat(both.subtract(both.distinct()).collect()).isEmpty();
+    }
+
+    @Test
+    void aUnionWithoutACommonTypeForOneColumnStillHasTheOthersChecked() throws IOException {
+        Dataset<Row> dates = json("{'n':1,'d':'2026-01-05'}").union(json("{'n':null,'d':'2026-01-06'}"));
+        Dataset<Row> strings = json("{'n':1,'d':'2026-01-05'}\n{'n':2,'d':'unknown'}");
+
+        assertThatThrownBy(() -> dates.subtract(strings).count()).hasMessageContaining("column 'd'");
+        assertThatThrownBy(() -> strings.intersection(dates).count()).hasMessageContaining("column 'd'");
+        assertThat(dates.subtract(json("{'n':1,'d':'2026-01-05'}")).count()).isOne();
+    }
+
+    @Test
+    void mapsWhoseKeysAreEqualByNameStillDifferByTheirNames() {
+        Dataset<Row> sizes = holding(Map.of(new Size(1, 2), "v", new TurnedSize(2, 1), "w"), "x");
+        Dataset<Row> points = holding(Map.of(new Point(1, 2), "v", new TurnedPoint(2, 1), "w"), "y");
+
+        assertThat(sizes.intersection(points).collect()).isEmpty();
+        assertThat(sizes.intersection(sizes).count()).isEqualTo(2);
+    }
+
+    private record TurnedPoint(int y, int x) {}
+
     private record Holder(Object p) {}
 
     private record Size(long width, long height) {}
