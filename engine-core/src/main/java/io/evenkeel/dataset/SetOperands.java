@@ -17,8 +17,10 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -94,6 +96,14 @@ final class SetOperands {
     /** Returns the columns of an input, with the type {@code ANY} for those that have several types in it or in the other. */
     private static Schema checkedTypes(List<Schema> own, List<Schema> other, boolean byName) {
         List<Schema.Column> columns = new ArrayList<>(own.get(0).columns());
+        if (byName) {
+            Set<String> names = new HashSet<>(own.get(0).names());
+            for (Schema schema : own) {
+                schema.columns().stream()
+                        .filter(column -> names.add(column.name()))
+                        .forEach(columns::add);
+            }
+        }
         for (int i = 0; i < columns.size(); i++) {
             String name = columns.get(i).name();
             int position = i;

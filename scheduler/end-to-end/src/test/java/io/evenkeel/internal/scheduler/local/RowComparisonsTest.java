@@ -239,6 +239,10 @@ class RowComparisonsTest extends SchemaRowsFixture {
 
         assertThatThrownBy(() -> dates.subtract(strings).count()).hasMessageContaining("column 'd'");
         assertThatThrownBy(() -> strings.intersection(dates).count()).hasMessageContaining("column 'd'");
+        Dataset<Row> laterDates = json("{'m':1}").union(json("{'d':'2026-01-05'}"));
+        assertThatThrownBy(() ->
+                        json("{'m':1,'d':'unknown'}").intersection(laterDates).count())
+                .hasMessageContaining("column 'd'");
         assertThat(dates.subtract(json("{'n':1,'d':'2026-01-05'}")).count()).isOne();
     }
 
