@@ -33,11 +33,10 @@ final class CollectionKeys {
         Map<Element, Integer> counts = new HashMap<>();
         left.forEach(element -> counts.merge(new Element(element), 1, Integer::sum));
         for (Object element : right) {
-            Integer count = counts.get(new Element(element));
-            if (count == null || count == 0) {
+            // A second lookup would double the comparisons with each level of nesting.
+            if (counts.merge(new Element(element), -1, Integer::sum) < 0) {
                 return false;
             }
-            counts.put(new Element(element), count - 1);
         }
         return true;
     }

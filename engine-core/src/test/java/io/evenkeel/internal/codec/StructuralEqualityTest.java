@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.Vector;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -189,5 +190,32 @@ class StructuralEqualityTest {
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("TimeUnit")
                 .hasMessageContaining("field unit");
+    }
+
+    private record Counted(AtomicInteger comparisons) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            comparisons.incrementAndGet();
+            return other instanceof Counted;
+        }
+
+        @Override
+        public int hashCode() {
+            return 1;
+        }
+    }
+
+    @Test
+    void aValueInNestedMapsAndSetsIsComparedOnce() {
+        AtomicInteger comparisons = new AtomicInteger();
+        Object one = new Counted(comparisons);
+        Object other = new Counted(comparisons);
+        for (int depth = 0; depth < 6; depth++) {
+            one = Map.of("a", Set.of(one));
+            other = Map.of("a", Set.of(other));
+        }
+
+        assertThat(StructuralEquality.equals(one, other)).isTrue();
+        assertThat(comparisons).hasValue(1);
     }
 }
