@@ -83,7 +83,7 @@ final class BoundColumns {
     int read(ScanBatch into) throws IOException {
         into.select(predicate);
         parser.find(rows, Math.min(reach, into.room()));
-        int count = beforeHeader(rows.count());
+        int count = headerLine.rowsBefore(rows);
         count = inferred == null ? count : inferred.beforeRejected(parser, rows, count);
         for (int component = 0; component < fields.components() && count > 0; component++) {
             count = read(component, into, count);
@@ -91,16 +91,6 @@ final class BoundColumns {
         into.added(count);
         reach = Math.max(2 * count + 1, reach / 2);
         parser.leave(rows, count);
-        return count;
-    }
-
-    /** Returns the number of rows before one that looks like a header. */
-    private int beforeHeader(int count) {
-        for (int row = 0; row < count; row++) {
-            if (headerLine.matches(rows.bytes(), rows.start(row), rows.start(row + 1))) {
-                return row;
-            }
-        }
         return count;
     }
 

@@ -24,6 +24,23 @@ record HeaderLine(String text) implements Serializable {
                 new String(bytes, from, beforeEnding(bytes, from, end) - from, StandardCharsets.ISO_8859_1));
     }
 
+    /** Returns the number of rows before the first copy. */
+    int rowsBefore(PlainRows rows) {
+        int count = rows.count();
+        if (text.isEmpty()) {
+            return count;
+        }
+        byte[] bytes = rows.bytes();
+        byte first = (byte) text.charAt(0);
+        for (int row = 0; row < count; row++) {
+            int start = rows.start(row);
+            if ((bytes[start] == first || bytes[start] == MARK_START) && matches(bytes, start, rows.start(row + 1))) {
+                return row;
+            }
+        }
+        return count;
+    }
+
     /** Returns whether a row, with its line ending, is a copy. This runs for every row, so the first byte is tested first. */
     boolean matches(byte[] bytes, int start, int end) {
         if (text.isEmpty() || start >= end || (bytes[start] != (byte) text.charAt(0) && bytes[start] != MARK_START)) {

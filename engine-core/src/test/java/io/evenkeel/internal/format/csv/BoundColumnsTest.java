@@ -95,6 +95,30 @@ class BoundColumnsTest {
         });
     }
 
+    record Names(String first, String last) {}
+
+    @Test
+    void aRepeatedHeaderIsNoRowOfStrings() throws Exception {
+        String rows = "fiona,last\nfirst,lasts\n\"first\",last\n\uff46irst,last\n".repeat(300);
+        for (String header : List.of("first,last\n", "first,last\r\n", "\ufefffirst,last\n")) {
+            Path path = Files.writeString(directory.resolve("names.csv"), "first,last\n" + rows + header + rows);
+            CollectionAccumulator<BadRow> bad = new CollectionAccumulator<>(0, "bad", 10);
+            CsvFileSource<Names> source = CsvFileSource.of(
+                    CsvInput.of(path.toString(), CsvRows.options()),
+                    new CsvRecordMapper<>(Names.class, true),
+                    new BadRows.Collect(bad),
+                    1 << 16);
+            TakenRows taken = new TakenRows(true);
+
+            try (Records<Names> records = source.open(source.split(0), new RecordedTask(0, 0))) {
+                records.forEachRemaining(taken);
+            }
+
+            assertThat(taken.rows()).hasSize(2400);
+            assertThat(bad.value()).hasSize(1);
+        }
+    }
+
     @Test
     void blocksOfBytesLeadToTheStatesThatSingleOnesDo() {
         CsvTransitions transitions =
