@@ -72,7 +72,7 @@ final class SetOperands {
             return new Compared(
                     first.node, second.node, hasRows ? keysFor(SqlKeys.Use.SET_BY_POSITION) : Optional.empty());
         } else if (right.size() == 1 && right.equals(left)) {
-            return new Compared(first.node, second.node, sqlKeys(first.node));
+            return new Compared(first.node, second.node, sqlKeys(first.node, left, true));
         }
         boolean byName = matchByName(left, right);
         if (!byName
@@ -90,7 +90,7 @@ final class SetOperands {
         return new Compared(
                 lefts.node,
                 rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))),
-                sqlKeys(first.node, byName));
+                sqlKeys(first.node, left, byName));
     }
 
     /** Returns the columns of an input, with the type {@code ANY} for those that have several types in it or in the other. */
@@ -132,7 +132,7 @@ final class SetOperands {
     /** Returns the function of SQL keys if a plan has rows whose equal numbers may differ in class or scale. */
     static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows) {
         List<Schema> schemas = SchemaLineage.possible(rows);
-        return sqlKeys(rows, matchByName(schemas, schemas));
+        return sqlKeys(rows, schemas, matchByName(schemas, schemas));
     }
 
     /**
@@ -140,11 +140,11 @@ final class SetOperands {
      *
      * @param byName whether the columns of these rows are matched by name
      */
-    private static Optional<SerializableFunction<Object, Object>> sqlKeys(PlanNode rows, boolean byName) {
+    private static Optional<SerializableFunction<Object, Object>> sqlKeys(
+            PlanNode rows, List<Schema> schemas, boolean byName) {
         if (!SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows))) {
             return Optional.empty();
         }
-        List<Schema> schemas = SchemaLineage.possible(rows);
         if (byName && schemas.stream().map(Schema::names).distinct().count() > 1) {
             return keysFor(SqlKeys.Use.SET_BY_NAME);
         }

@@ -154,11 +154,14 @@ public final class SqlKeys {
 
     /** A map with two keys that SQL treats as equal also keeps its own keys, so that it loses no entry. */
     private static Object ofMap(Map<?, ?> map, Use use) {
+        record Entry(Object original, Object key, Object value) {}
+        List<Entry> entries = new ArrayList<>(map.size());
+        map.forEach((key, mapped) -> entries.add(new Entry(key, of(key, use), of(mapped, use))));
         Map<Object, Object> keys = new HashMap<>();
-        map.forEach((key, mapped) -> keys.put(of(key, use), of(mapped, use)));
+        entries.forEach(entry -> keys.put(entry.key(), entry.value()));
         if (keys.size() < map.size()) {
             keys.clear();
-            map.forEach((key, mapped) -> keys.put(new Pair<>(of(key, use), key), of(mapped, use)));
+            entries.forEach(entry -> keys.put(new Pair<>(entry.key(), entry.original()), entry.value()));
         }
         return keys.size() == map.size() ? keys : map;
     }
