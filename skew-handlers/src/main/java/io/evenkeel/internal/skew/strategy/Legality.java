@@ -40,7 +40,7 @@ final class Legality {
      * @param strategy the strategy's name for messages
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this side may not be copied
      */
-    static void requireCopy(CallSite site, String strategy, JoinType type, Side copied) {
+    static void requireReplicable(CallSite site, String strategy, JoinType type, Side copied) {
         if (!mayReplicate(type, copied)) {
             throw illegal(site, strategy, type, copied.name().toLowerCase(Locale.ROOT) + " side");
         }
@@ -51,7 +51,7 @@ final class Legality {
      *
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if neither side may be copied
      */
-    static void requireAnyCopy(CallSite site, String strategy, JoinType type) {
+    static void requireAnyReplicable(CallSite site, String strategy, JoinType type) {
         if (!mayReplicate(type, Side.LEFT) && !mayReplicate(type, Side.RIGHT)) {
             throw illegal(site, strategy, type, "rows of either side");
         }

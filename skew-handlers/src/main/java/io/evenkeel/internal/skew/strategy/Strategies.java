@@ -60,12 +60,12 @@ public final class Strategies implements SkewStrategies {
             broadcast
                     .side()
                     .ifPresentOrElse(
-                            side -> Legality.requireCopy(site, "a broadcast", type, side),
-                            () -> Legality.requireAnyCopy(site, "a broadcast", type));
+                            side -> Legality.requireReplicable(site, "a broadcast", type, side),
+                            () -> Legality.requireAnyReplicable(site, "a broadcast", type));
         } else if (step instanceof SkewStep.SplitKeys) {
-            Legality.requireAnyCopy(site, "splitting hot keys", type);
+            Legality.requireAnyReplicable(site, "splitting hot keys", type);
         } else if (step instanceof SkewStep.SaltAll salt) {
-            Legality.requireCopy(site, "salting", type, salt.spread().other());
+            Legality.requireReplicable(site, "salting", type, salt.spread().other());
         }
     }
 
