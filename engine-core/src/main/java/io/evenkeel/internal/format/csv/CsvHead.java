@@ -43,6 +43,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
      * @param hasBlanks whether a field after the first begins with a blank
      * @param lacksBlanks whether an unquoted, non-empty field after the first does not
      * @param isWrong whether its quotes are malformed
+     * @param repeatsHeader whether it is a later copy of the header, as in concatenated files
      */
     record Row(
             long line,
@@ -50,7 +51,8 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
             Set<Integer> quoted,
             boolean hasBlanks,
             boolean lacksBlanks,
-            boolean isWrong) {
+            boolean isWrong,
+            boolean repeatsHeader) {
 
         boolean hasQuotes() {
             return !quoted.isEmpty();
@@ -189,13 +191,15 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
     /** Returns the first rows, except one that may continue after the head. */
     List<Row> rows(CsvDialect dialect) {
         List<Row> rows = new ArrayList<>();
+        HeaderLine header = HeaderLine.NONE;
         try (CsvParser parser = CsvParser.atStart(name(), new BytesFeed(head), dialect, options, head.length)) {
             while (rows.size() < ROWS && parser.advance()) {
                 if (!isWhole && parser.position() >= head.length) {
                     break;
                 }
                 if (!parser.isBlank()) {
-                    rows.add(row(parser));
+                    rows.add(row(parser, header));
+                    header = rows.size() == 1 && dialect.hasHeader() ? parser.asHeader() : header;
                 }
             }
         } catch (IOException e) {
@@ -204,7 +208,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return rows;
     }
 
-    private static Row row(CsvParser parser) {
+    private static Row row(CsvParser parser, HeaderLine header) {
         List<String> fields = new ArrayList<>(parser.fields());
         Set<Integer> quoted = new HashSet<>();
         boolean hasBlanks = false;
@@ -231,6 +235,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
                 quoted,
                 hasBlanks,
                 lacksBlanks,
-                parser.problem().isPresent());
+                parser.problem().isPresent(),
+                parser.repeats(header));
     }
 }

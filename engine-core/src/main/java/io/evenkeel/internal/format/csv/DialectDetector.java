@@ -73,9 +73,9 @@ final class DialectDetector {
         } else if (said.escape().isEmpty()) {
             refuseUnclearQuotes(text, dialect, rows);
         }
-        boolean endsWithSeparator = said.hasHeader() && endsWithSeparator(rows);
+        boolean allEndWithSeparator = said.hasHeader() && TrailingSeparators.inAll(rows);
         int titles =
-                said.linesAbove().isPresent() || endsWithSeparator ? 0 : TitleDetector.linesAbove(rows, text.name());
+                said.linesAbove().isPresent() || allEndWithSeparator ? 0 : TitleDetector.linesAbove(rows, text.name());
         if (titles > 0) {
             dialect = dialect.withLinesAbove(titles);
             rows = text.rows(dialect);
@@ -84,8 +84,12 @@ final class DialectDetector {
         if (said.hasHeader() && said.linesAbove().isEmpty()) {
             MissingHeader.refuse(rows, said.wantedColumns(), file.file().columns(), text.name());
         }
+        List<CsvHead.Row> table =
+                rows.stream().filter(row -> !row.repeatsHeader()).toList();
+        boolean endsWithSeparator =
+                allEndWithSeparator || (said.hasHeader() && TrailingSeparators.inMost(table, said, text.name()));
         ValueEvidence values = ValueEvidence.of(
-                rows.stream().skip(dialect.hasHeader() ? 1 : 0).toList(),
+                table.stream().skip(dialect.hasHeader() ? 1 : 0).toList(),
                 dialect.marks().separator(),
                 said);
         String why = "separator " + shown(dialect.marks().separator()) + " " + separator.why()
@@ -149,16 +153,6 @@ final class DialectDetector {
         return rows.stream()
                 .map(row -> row.isWrong() ? "wrong" : row.line() + ":" + row.count())
                 .toList();
-    }
-
-    /** Returns whether all rows after the first have one additional, empty field. */
-    private static boolean endsWithSeparator(List<CsvHead.Row> rows) {
-        int columns = rows.isEmpty() ? 0 : rows.get(0).count();
-        return rows.size() > 1
-                && rows.stream()
-                        .skip(1)
-                        .allMatch(row -> row.count() == columns + 1
-                                && row.fields().get(columns).isEmpty());
     }
 
     static String shown(char separator) {

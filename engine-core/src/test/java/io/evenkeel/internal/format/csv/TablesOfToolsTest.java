@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.exec.operator.RecordedTask;
+import io.evenkeel.internal.format.file.BadRows;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,61 @@ class TablesOfToolsTest {
                 .startsWith(List.of("1", "pen"), List.of("2", "ink"));
         assertThat(read("name\nname\n")).hasSize(1);
         assertThat(read("id,name\nid,none\n")).hasSize(1);
+    }
+
+    record Item(String name, long count) {}
+
+    record Price(double price) {}
+
+    record Day(LocalDate day) {}
+
+    private <R> List<R> goodRows(String text, Class<R> type) throws Exception {
+        Path file = Files.writeString(directory.resolve("a.csv"), text);
+        CsvInput input = CsvInput.of(file.toString(), CsvRows.options());
+        return CsvRows.read(
+                CsvFileSource.of(input, new CsvRecordMapper<>(type, true), new BadRows.Skip()), new RecordedTask(0, 0));
+    }
+
+    @Test
+    void aRepeatedHeaderDoesNotHideThatRowsEndWithASeparator() throws Exception {
+        assertThat(goodRows("name,count\npen,1,\nname,count\nink,2,\n", Item.class))
+                .containsExactly(new Item("pen", 1), new Item("ink", 2));
+        assertRefused("Report\nname,\npen,\nink,\ncap,\nx,y,z\n", "line 1 looks like a title");
+        assertRefused("name,note\n1,pen,\n2,ink,\n3\n", "a name is missing");
+    }
+
+    @Test
+    void oneLineWithoutATrailingSeparatorDoesNotMakeAllRowsBad() throws Exception {
+        String text = "name,count\npen,1,\nink,2,\ncap,3,\nTotal,6\n";
+        CsvOptions withFooter = CsvRows.options().withLinesBelow(1);
+        assertThatThrownBy(() -> read(text, withFooter))
+                .hasMessageContainingAll("most rows end with a separator", "skipLines(0)");
+        assertThat(read(text, withFooter.withLinesAbove(0)))
+                .extracting(row -> row.get(0))
+                .containsExactly("pen", "ink", "cap");
+        assertRefused("name,count\npen,1,\ncut\nink,2,\n".repeat(2), "most rows end with a separator");
+        assertRefused("Report;;\nname;count;price;\npen;1;2;\nink;2;3;\n".repeat(2), "line 1 looks like a title");
+    }
+
+    @Test
+    void emptyRowsAndFootersDoNotShowTrailingSeparators() throws Exception {
+        assertThat(read(
+                        "name,count\npen,1\nCreated,today,\nUser,ann,\nRows,1,\n",
+                        CsvRows.options().withLinesBelow(3)))
+                .containsExactly(List.of("pen", "1"));
+        assertThat(goodRows("name,count\npen,1\n" + ",,\n".repeat(6), Item.class))
+                .containsExactly(new Item("pen", 1));
+    }
+
+    @Test
+    void aRepeatedHeaderDoesNotChangeHowValuesAreRead() throws Exception {
+        assertThat(goodRows("price;weight\n1.250;3,75\n".repeat(2), Price.class))
+                .containsExactly(new Price(1250), new Price(1250));
+        Day first = new Day(LocalDate.of(2026, 2, 1));
+        assertThat(goodRows("day,due\n1/2/2026,25/12/2026\n".repeat(2), Day.class))
+                .containsExactly(first, first);
+        assertThatThrownBy(() -> goodRows("price,weight\n1.250,\"3,75\"\n".repeat(2), Price.class))
+                .hasMessageContaining("1.250 or 1250");
     }
 
     @Test
