@@ -38,7 +38,7 @@ public record CodecSettings(
     public static final Setting<Boolean> KRYO_REGISTRATION_REQUIRED = Setting.flag(
                     "evenkeel.kryo.registrationRequired",
                     false,
-                    "Whether Kryo rejects unregistered classes instead of writing their names.")
+                    "Whether Kryo rejects unregistered classes, other than those of the JDK and the engine.")
             .withAliases("spark.kryo.registrationRequired");
 
     public static final Setting<String> KRYO_CLASSES_TO_REGISTER = Setting.text(

@@ -2,6 +2,7 @@ package io.evenkeel.internal.codec;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.Registration;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.objenesis.instantiator.ObjectInstantiator;
 import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
@@ -80,12 +81,34 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
 
     private static final int CLOSURE = 9;
 
-    EngineKryo() {
-        super(new ClassesByStoredName(), null);
+    EngineKryo(CodecSettings settings) {
+        super(new ClassesByName(settings.kryoRegistrationRequired()), null);
     }
 
-    /** Finds classes of the engine by the names they had when they were written. */
-    private static final class ClassesByStoredName extends DefaultClassResolver {
+    /** Resolves unregistered classes. It finds those of the engine by the names they had when they were written. */
+    private static final class ClassesByName extends DefaultClassResolver {
+        private final boolean requiresRegistration;
+
+        ClassesByName(boolean requiresRegistration) {
+            this.requiresRegistration = requiresRegistration;
+        }
+
+        /**
+         * Requires registration for the application's classes only. A program cannot know which classes of the engine and the JDK
+         * are in an aggregate's state or a task's result, and they change between releases.
+         */
+        @Override
+        @SuppressWarnings("rawtypes") // as Kryo declares it
+        public Registration registerImplicit(Class type) {
+            if (requiresRegistration && !isBuiltIn(type)) {
+                throw new IllegalArgumentException("Class is not registered: " + type.getName());
+            }
+            return super.registerImplicit(type);
+        }
+
+        private static boolean isBuiltIn(Class<?> type) {
+            return ClassTraits.isOfJdk(type) || type.getPackageName().startsWith("io.evenkeel.");
+        }
 
         @Override
         @SuppressWarnings("rawtypes") // as Kryo declares it
@@ -109,13 +132,13 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
      */
     static Kryo create(ClassLoader loader, CodecSettings settings) {
         withoutUnsafe();
-        return configure(new LosslessKryo(), loader, settings);
+        return configure(new LosslessKryo(settings), loader, settings);
     }
 
     /** Returns a new instance for reading values that have no format marker. */
     static Kryo createLegacy(ClassLoader loader, CodecSettings settings) {
         withoutUnsafe();
-        return configure(new LegacyKryo(), loader, settings);
+        return configure(new LegacyKryo(settings), loader, settings);
     }
 
     /** Returns the serializer of lambdas. */
@@ -128,7 +151,7 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
         kryo.addDefaultSerializer(Enum.class, EnumNameSerializer.class);
         kryo.register(ClosureSerializer.Closure.class, kryo.closureSerializer(), CLOSURE);
         REGISTERED.forEach((number, type) -> kryo.register(type, number));
-        kryo.setRegistrationRequired(settings.kryoRegistrationRequired());
+        kryo.setRegistrationRequired(false); // the class resolver checks it
         for (String name : settings.kryoClassesToRegister()) {
             kryo.register(find(name, loader));
         }

@@ -12,6 +12,9 @@ import java.lang.reflect.Modifier;
  * so it never changes. Confined to one thread at a time.
  */
 final class LegacyKryo extends EngineKryo {
+    LegacyKryo(CodecSettings settings) {
+        super(settings);
+    }
 
     @Override
     @SuppressWarnings("rawtypes") // as Kryo declares it

@@ -31,7 +31,8 @@ final class LosslessKryo extends EngineKryo {
     /** The objects being written that a reader can only construct after their contents. */
     private final List<Object> unfinished = new ArrayList<>();
 
-    LosslessKryo() {
+    LosslessKryo(CodecSettings settings) {
+        super(settings);
         setReferenceResolver(new MapReferenceResolver() {
             @Override
             public int getWrittenId(Object object) {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.math3.fraction.Fraction;
 import org.junit.jupiter.api.Test;
 
 class CodecSettingsTest {
@@ -47,11 +50,23 @@ class CodecSettingsTest {
     @Test
     void kryoRefusesClassesThatAreNotRegisteredIfAskedTo() {
         CodecRegistry strict = CodecRegistryTest.registry(Map.of("evenkeel.kryo.registrationRequired", "true"));
-        assertThatThrownBy(() -> encode(strict, new Bean(1)))
+        assertThatThrownBy(() -> encode(strict, new Fraction(1, 2)))
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.VALUE_NOT_SERIALIZABLE))
-                .hasMessageContaining(Bean.class.getName())
+                .hasMessageContaining(Fraction.class.getName())
                 .hasMessageContaining("evenkeel.kryo.classesToRegister");
+        assertThatThrownBy(() -> encode(strict, new ArrayDeque<>(List.of(new Fraction(1, 2)))))
+                .hasMessageContaining("not registered: " + Fraction.class.getName());
+    }
+
+    @Test
+    void classesOfTheJdkAndTheEngineNeedNoRegistration() {
+        CodecRegistry strict = CodecRegistryTest.registry(Map.of("evenkeel.kryo.registrationRequired", "true"));
+        URI place = URI.create("file:/out/part-00000");
+
+        assertThat(strict.tagged().read(new ByteReader(encode(strict, place)))).isEqualTo(place);
+        assertThat(((Bean) strict.tagged().read(new ByteReader(encode(strict, new Bean(3))))).number())
+                .isEqualTo(3);
     }
 
     @Test
