@@ -34,7 +34,7 @@ record HeaderLine(String text) implements Serializable {
         byte first = (byte) text.charAt(0);
         for (int row = 0; row < count; row++) {
             int start = rows.start(row);
-            if ((bytes[start] == first || bytes[start] == MARK_START) && matches(bytes, start, rows.start(row + 1))) {
+            if (mayStartCopy(bytes[start], first) && matches(bytes, start, rows.start(row + 1))) {
                 return row;
             }
         }
@@ -43,7 +43,7 @@ record HeaderLine(String text) implements Serializable {
 
     /** Returns whether a row, with its line ending, is a copy. This runs for every row, so the first byte is tested first. */
     boolean matches(byte[] bytes, int start, int end) {
-        if (text.isEmpty() || start >= end || (bytes[start] != (byte) text.charAt(0) && bytes[start] != MARK_START)) {
+        if (text.isEmpty() || start >= end || !mayStartCopy(bytes[start], (byte) text.charAt(0))) {
             return false;
         }
         int from = afterMark(bytes, start, end);
@@ -56,6 +56,10 @@ record HeaderLine(String text) implements Serializable {
             }
         }
         return bytes[from] == (byte) text.charAt(0) && beforeEnding(bytes, from, end) == from + text.length();
+    }
+
+    private static boolean mayStartCopy(byte firstOfRow, byte firstOfHeader) {
+        return firstOfRow == firstOfHeader || firstOfRow == MARK_START;
     }
 
     private static int afterMark(byte[] bytes, int start, int end) {

@@ -84,10 +84,10 @@ class BoundColumnsTest {
             int buffer = 1 << random.nextInt(8, 18);
 
             List<Object> rows = new ArrayList<>();
-            List<BadRow> bad = read(input, buffer, rows::add);
+            List<BadRow> bad = read(input, Line.class, buffer, rows::add);
             for (boolean readsAll : List.of(true, false)) {
                 TakenRows taken = new TakenRows(readsAll);
-                assertThat(read(input, buffer, taken)).isEqualTo(bad);
+                assertThat(read(input, Line.class, buffer, taken)).isEqualTo(bad);
                 Function<Object, Object> seen = row -> readsAll ? row : ((Line) row).id();
                 assertThat(taken.rows().stream().map(seen).toList())
                         .isEqualTo(rows.stream().map(seen).toList());
@@ -102,20 +102,12 @@ class BoundColumnsTest {
         String rows = "fiona,last\nfirst,lasts\n\"first\",last\n\uff46irst,last\n".repeat(300);
         for (String header : List.of("first,last\n", "first,last\r\n", "\ufefffirst,last\n")) {
             Path path = Files.writeString(directory.resolve("names.csv"), "first,last\n" + rows + header + rows);
-            CollectionAccumulator<BadRow> bad = new CollectionAccumulator<>(0, "bad", 10);
-            CsvFileSource<Names> source = CsvFileSource.of(
-                    CsvInput.of(path.toString(), CsvRows.options()),
-                    new CsvRecordMapper<>(Names.class, true),
-                    new BadRows.Collect(bad),
-                    1 << 16);
             TakenRows taken = new TakenRows(true);
 
-            try (Records<Names> records = source.open(source.split(0), new RecordedTask(0, 0))) {
-                records.forEachRemaining(taken);
-            }
+            List<BadRow> bad = read(CsvInput.of(path.toString(), CsvRows.options()), Names.class, 1 << 16, taken);
 
             assertThat(taken.rows()).hasSize(2400);
-            assertThat(bad.value()).hasSize(1);
+            assertThat(bad).hasSize(1);
         }
     }
 
@@ -137,11 +129,12 @@ class BoundColumnsTest {
         });
     }
 
-    private static List<BadRow> read(CsvInput input, int bufferBytes, Sink<Object> sink) throws Exception {
+    private static <T extends Record> List<BadRow> read(
+            CsvInput input, Class<T> type, int bufferBytes, Sink<Object> sink) throws Exception {
         CollectionAccumulator<BadRow> bad = new CollectionAccumulator<>(0, "bad", 1_000_000);
-        CsvFileSource<Line> source =
-                CsvFileSource.of(input, new CsvRecordMapper<>(Line.class, true), new BadRows.Collect(bad), bufferBytes);
-        try (Records<Line> records = source.open(source.split(0), new RecordedTask(0, 0))) {
+        CsvFileSource<T> source =
+                CsvFileSource.of(input, new CsvRecordMapper<>(type, true), new BadRows.Collect(bad), bufferBytes);
+        try (Records<T> records = source.open(source.split(0), new RecordedTask(0, 0))) {
             records.forEachRemaining(sink);
         }
         return bad.value();
