@@ -98,7 +98,7 @@ final class PackageTable {
         "exec.join: sort exec.exchange plan operator exec.operator broadcast exec.broadcast lambda exec.project codegen vector spill hash memory codec "
                 + BASE,
         "exec.merge: exec.project spill vector operator exec.operator memory codec " + BASE,
-        "exec.result: memory codec " + BASE,
+        "exec.result: format.file memory codec " + BASE,
         "straggler: plan lambda operator exec.operator exec.aggregate memory codec config " + BASE,
         "task: straggler  exec.window exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda optimizer.rule spill hash vector exec.project codegen broadcast exec.broadcast plan.adapt plan operator exec.operator shuffle.sketch exec.aggregate shuffle.read shuffle.format shuffle sort cache"
                 + " storage memory codec config event stats "

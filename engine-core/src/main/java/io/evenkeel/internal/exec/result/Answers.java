@@ -2,6 +2,8 @@ package io.evenkeel.internal.exec.result;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.format.file.WrittenPart;
+import io.evenkeel.internal.format.file.WrittenPartSerde;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ public final class Answers {
 
     private static final String ONE = "one:";
     private static final String CHUNKS = "chunks";
+    private static final String PART = "part";
     private static final String DROPPED = "dropped";
 
     private Answers() {}
@@ -21,6 +24,9 @@ public final class Answers {
     public static EncodedRows encode(@Nullable Object answer, CodecRegistry codecs) {
         if (answer instanceof ResultRows<?> rows) {
             return new EncodedRows(CHUNKS, rows.size(), rows.bytes());
+        }
+        if (answer instanceof WrittenPart part) {
+            return new EncodedRows(PART, 1, WrittenPartSerde.serialize(part));
         }
         if (answer instanceof List<?> rows) {
             return EncodedRows.encode(rows, codecs);
@@ -41,6 +47,9 @@ public final class Answers {
         }
         if (answer.codec().equals(CHUNKS)) {
             return new ResultRows<>(answer.rows(), answer.bytes(), codecs);
+        }
+        if (answer.codec().equals(PART)) {
+            return WrittenPartSerde.deserialize(answer.bytes());
         }
         if (!answer.codec().startsWith(ONE)) {
             return answer.decode(codecs);
