@@ -79,13 +79,9 @@ final class EmbeddedJavaSerializer extends Serializer<Object> {
         }
     }
 
-    private static boolean writeNested(Kryo kryo, Output output, Object nested) {
-        if (kryo.isRegistrationRequired() && kryo.getClassResolver().getRegistration(nested.getClass()) == null) {
-            return false;
-        }
+    private static void writeNested(Kryo kryo, Output output, Object nested) {
         output.writeBoolean(true);
-        kryo.writeClassAndObject(output, nested);
-        return true;
+        ((EngineKryo) kryo).writeUnregistered(output, nested);
     }
 
     @Override

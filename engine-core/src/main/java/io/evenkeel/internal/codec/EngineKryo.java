@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Registration;
 import com.esotericsoftware.kryo.kryo5.Serializer;
+import com.esotericsoftware.kryo.kryo5.io.Output;
 import com.esotericsoftware.kryo.kryo5.objenesis.instantiator.ObjectInstantiator;
 import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
 import com.esotericsoftware.kryo.kryo5.serializers.ClosureSerializer;
@@ -81,13 +82,30 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
 
     private static final int CLOSURE = 9;
 
+    private final ClassesByName classes;
+
     EngineKryo(CodecSettings settings) {
         super(new ClassesByName(settings.kryoRegistrationRequired()), null);
+        this.classes = (ClassesByName) getClassResolver();
+    }
+
+    /**
+     * Writes an object whose classes need no registration. Plain Kryo would not see it, because it is inside a value that has no
+     * Kryo serializer and needs Java serialization.
+     */
+    final void writeUnregistered(Output output, Object value) {
+        boolean wasRequired = classes.requiresRegistration;
+        classes.requiresRegistration = false;
+        try {
+            writeClassAndObject(output, value);
+        } finally {
+            classes.requiresRegistration = wasRequired;
+        }
     }
 
     /** Resolves unregistered classes. It finds those of the engine by the names they had when they were written. */
     private static final class ClassesByName extends DefaultClassResolver {
-        private final boolean requiresRegistration;
+        private boolean requiresRegistration;
 
         ClassesByName(boolean requiresRegistration) {
             this.requiresRegistration = requiresRegistration;
@@ -99,11 +117,11 @@ abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
          */
         @Override
         @SuppressWarnings("rawtypes") // as Kryo declares it
-        public Registration registerImplicit(Class type) {
+        protected void writeName(Output output, Class type, Registration registration) {
             if (requiresRegistration && !isBuiltIn(type)) {
                 throw new IllegalArgumentException("Class is not registered: " + type.getName());
             }
-            return super.registerImplicit(type);
+            super.writeName(output, type, registration);
         }
 
         private static boolean isBuiltIn(Class<?> type) {

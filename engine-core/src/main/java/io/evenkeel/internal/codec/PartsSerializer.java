@@ -50,9 +50,14 @@ final class PartsSerializer<T> extends Serializer<T> {
     public void write(Kryo kryo, Output output, T value) {
         Object[] parts = split.apply(value);
         output.writeVarInt(parts.length, true);
-        ((LosslessKryo) kryo).writeContents(value, () -> {
+        LosslessKryo lossless = (LosslessKryo) kryo;
+        lossless.writeContents(value, () -> {
             for (Object part : parts) {
-                kryo.writeClassAndObject(output, part);
+                if (value instanceof Record) {
+                    kryo.writeClassAndObject(output, part);
+                } else {
+                    lossless.writeUnregistered(output, part);
+                }
             }
         });
     }

@@ -8,7 +8,7 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
  * Java serialization of one object without the objects that it refers to: those are handed to the caller, and the stream holds
@@ -37,9 +37,9 @@ final class ShallowJava {
     /**
      * Serializes an object.
      *
-     * @param takes is offered each nested object once; returns true if it wrote it, false to leave it in the stream
+     * @param nested receives each nested object once
      */
-    static byte[] write(Object value, Predicate<Object> takes) throws IOException {
+    static byte[] write(Object value, Consumer<Object> nested) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
             private boolean rootSeen;
@@ -53,7 +53,11 @@ final class ShallowJava {
             protected Object replaceObject(Object object) {
                 boolean stays = !rootSeen || object instanceof String || INLINED.get(object.getClass());
                 rootSeen = true;
-                return stays || !takes.test(object) ? object : new Nested(taken++);
+                if (stays) {
+                    return object;
+                }
+                nested.accept(object);
+                return new Nested(taken++);
             }
         }) {
             out.writeObject(value);

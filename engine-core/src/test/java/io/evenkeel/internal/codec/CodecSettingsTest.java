@@ -8,8 +8,11 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.net.URI;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.math3.fraction.Fraction;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +60,19 @@ class CodecSettingsTest {
                 .hasMessageContaining("evenkeel.kryo.classesToRegister");
         assertThatThrownBy(() -> encode(strict, new ArrayDeque<>(List.of(new Fraction(1, 2)))))
                 .hasMessageContaining("not registered: " + Fraction.class.getName());
+    }
+
+    @Test
+    void objectsInsideAJavaSerializedValueNeedNoRegistration() {
+        CodecRegistry strict = CodecRegistryTest.registry(Map.of("evenkeel.kryo.registrationRequired", "true"));
+        AtomicReference<?> holder = new AtomicReference<>(new ArrayList<>(List.of(new Fraction(1, 2))));
+
+        AtomicReference<?> copy = (AtomicReference<?>) strict.tagged().read(new ByteReader(encode(strict, holder)));
+
+        assertThat(copy.get()).isEqualTo(holder.get());
+        Map.Entry<?, ?> entry = Map.entry("half", Collections.unmodifiableList(List.of(new Fraction(1, 2))));
+        assertThat(strict.tagged().read(new ByteReader(encode(strict, entry)))).isEqualTo(entry);
+        assertThatThrownBy(() -> encode(strict, new Fraction(1, 2))).hasMessageContaining("not registered");
     }
 
     @Test
