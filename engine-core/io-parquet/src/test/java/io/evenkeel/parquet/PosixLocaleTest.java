@@ -2,6 +2,7 @@ package io.evenkeel.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ class PosixLocaleTest {
 
     record Row(long id, String city) {}
 
-    /** Replaces one of two partitions whose names differ only outside ASCII, and fails unless it reads them back. */
+    /** Writes in every mode to partitions whose names differ only outside ASCII, and fails unless it reads them back. */
     static final class Job {
 
         private Job() {}
@@ -31,16 +32,17 @@ class PosixLocaleTest {
             Row replacement = new Row(3, "Zürich +1");
             try (EngineSession session =
                     EngineSession.builder().master("local[1]").build()) {
-                for (List<Row> rows : List.of(List.of(kept, new Row(2, replacement.city())), List.of(replacement))) {
-                    session.of(rows)
-                            .writeCsv(arguments[0])
-                            .partitionBy("city")
-                            .mode(SaveMode.OVERWRITE_PARTITIONS)
-                            .saveRecords(Row.class);
-                }
+                write(session.of(List.of(new Row(0, "Köln"))), arguments[0], SaveMode.ERROR_IF_EXISTS);
+                write(session.of(List.of(kept)), arguments[0], SaveMode.OVERWRITE);
+                write(session.of(List.of(new Row(2, replacement.city()))), arguments[0], SaveMode.APPEND);
+                write(session.of(List.of(replacement)), arguments[0], SaveMode.OVERWRITE_PARTITIONS);
                 assertThat(session.csv(arguments[0]).records(Row.class).collect())
                         .containsExactlyInAnyOrder(kept, replacement);
             }
+        }
+
+        private static void write(Dataset<Row> rows, String table, SaveMode mode) {
+            rows.writeCsv(table).partitionBy("city").mode(mode).saveRecords(Row.class);
         }
     }
 

@@ -169,6 +169,7 @@ final class OutputStaging {
         }
     }
 
+    /** Returns a name for comparisons only: a string loses the characters that the locale cannot hold. */
     private static String nameOf(Path entry) {
         return String.valueOf(entry.getFileName());
     }
@@ -295,7 +296,7 @@ final class OutputStaging {
         }
         for (Path entry : entries(from)) {
             if (!entry.equals(mark) && !APART.contains(nameOf(entry))) {
-                move(entry, to.resolve(nameOf(entry)));
+                move(entry, to.resolve(entry.getFileName()));
             }
         }
         if (isMarked && !markFirst) {
@@ -313,7 +314,7 @@ final class OutputStaging {
             }
             Files.createDirectories(to);
             for (Path entry : entries(from)) {
-                move(entry, to.resolve(nameOf(entry)));
+                move(entry, to.resolve(entry.getFileName()));
             }
             Files.delete(from);
         }
