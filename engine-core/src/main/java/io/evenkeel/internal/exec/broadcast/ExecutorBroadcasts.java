@@ -33,6 +33,9 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     /** Unused build sides keep at most this fraction of storage memory when another value is fetched. */
     private static final int STORAGE_PER_UNUSED_BYTE = 4;
 
+    /** A value up to this size, such as the key of a lookup, is accepted even without any storage memory. */
+    private static final long SMALL_VALUE_BYTES = 1 << 16;
+
     private final BroadcastSource source;
     private final CodecRegistry codecs;
     private final MemoryManager memory;
@@ -149,7 +152,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     }
 
     private void requireCapacity(long bytes, String createdAt) {
-        if (bytes > memory.storageCapacity(MemoryMode.ON_HEAP)) {
+        if (bytes > Math.max(SMALL_VALUE_BYTES, memory.storageCapacity(MemoryMode.ON_HEAP))) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     "the broadcast of " + createdAt + " takes about " + bytes

@@ -266,6 +266,17 @@ class BroadcastTest {
         }
     }
 
+    @Test
+    void aLookupNeedsNoStorageMemory() {
+        try (TestCluster cluster = TestCluster.of(ONE_SLOT, directory, "evenkeel.storage.memoryFraction", "0")) {
+            assertThat(cluster.session()
+                            .range(0, 30)
+                            .keyBy(number -> number % 10)
+                            .lookup(7L))
+                    .containsExactly(7L, 17L, 27L);
+        }
+    }
+
     /** Broadcasts and reads values until their copies leave storage at most 1 KB; returns the handles. */
     private static List<Broadcast<byte[]>> fillStorage(TestCluster cluster) {
         List<Broadcast<byte[]>> values = new ArrayList<>();
