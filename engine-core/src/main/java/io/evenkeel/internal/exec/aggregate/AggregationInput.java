@@ -162,16 +162,15 @@ class AggregationInput implements ColumnSink {
         for (int start = 0, count; start < rows.size(); start += count) {
             count = Math.min(values.rowsAtATime(), rows.size() - start);
             Batch rowKeys = columnKeys.evaluate(rows, start, count, values);
-            if (rowKeys == null) {
-                continue;
-            }
-            if (checksum != null && !checksum.tryAdd(rowKeys)) {
-                checksSingleRows = true;
+            checksSingleRows = rowKeys != null && checksum != null && !checksum.tryAdd(rowKeys);
+            if (checksSingleRows || columnKeys.hasHugeKeys()) {
                 keys.clear();
                 values.clear();
                 return start; // functions that run on columns are pure, so they may run again
             }
-            add(rowKeys);
+            if (rowKeys != null) {
+                add(rowKeys);
+            }
         }
         return rows.size();
     }

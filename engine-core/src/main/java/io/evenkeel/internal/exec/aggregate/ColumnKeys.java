@@ -38,6 +38,7 @@ final class ColumnKeys {
     private @Nullable ColumnWork work;
     private @Nullable RowProjection part;
     private boolean memoizes = true;
+    private boolean hasHugeKeys;
     private @Nullable Memo memo;
     private @Nullable Batch gathered;
     private final Batch numbers;
@@ -71,7 +72,12 @@ final class ColumnKeys {
         if (!rows.isLike(last) || (work != null && part == null && !work.takes(rows))) {
             plan(rows);
         }
-        return work != null;
+        return work != null && !hasHugeKeys;
+    }
+
+    /** Returns whether the keys of one range were too large for a batch. That range and all later rows must be pushed one by one. */
+    boolean hasHugeKeys() {
+        return hasHugeKeys;
     }
 
     private void plan(ColumnRows rows) {
@@ -93,7 +99,7 @@ final class ColumnKeys {
     /**
      * Evaluates a range of rows that were {@link #prepare prepared}. The builder must be empty, and the caller clears it afterwards.
      *
-     * @return the keys of the rows in {@code values}, or null if no row passed the filters
+     * @return the keys of the rows in {@code values}, or null if no row passed the filters or it {@link #hasHugeKeys}
      */
     @Nullable
     Batch evaluate(ColumnRows rows, int start, int count, RowValues values) throws Exception {
@@ -146,7 +152,7 @@ final class ColumnKeys {
     }
 
     /** Computes the keys whose numbers are new, and copies all others from the memo. */
-    private Batch lookUp(Object numbering, RowValues values) throws Exception {
+    private @Nullable Batch lookUp(Object numbering, RowValues values) throws Exception {
         int count = values.size();
         if (memo == null || memo.numbering != numbering) {
             memo = new Memo(numbering, GroupByHash.of(numbers.rowType()), new Batch(builder.rowType()));
@@ -155,12 +161,19 @@ final class ColumnKeys {
         numbers.size(count);
         ids = ids.length < count ? new int[count] : ids;
         int known = memo.ids.size();
+        long memoizedBytes = 0;
         memo.ids.add(numbers, ids);
         for (; memo.ids.size() > known && position < count; position++) {
             if (ids[position] < 0) {
                 ids[position] = ~ids[position];
                 Object key = values.key(position);
                 memoize(memo, key);
+                memoizedBytes += scratch.position();
+                if (memoizedBytes > 2L * Batch.MAX_BYTES) {
+                    hasHugeKeys = true;
+                    memo = null;
+                    return null;
+                }
                 if (ids[position] == known) {
                     values.measureKey(key);
                 }

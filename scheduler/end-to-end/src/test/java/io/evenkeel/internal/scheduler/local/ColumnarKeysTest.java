@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.summingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.record.Pair;
@@ -116,6 +117,21 @@ class ColumnarKeysTest {
                 .isEqualTo(expected.stream()
                         .filter(sale -> sale.id() % 3 != 0)
                         .collect(groupingBy(sale -> Pair.of(sale.shop(), sale.day()), summingLong(Sale::id))));
+    }
+
+    @Test
+    void computedKeysThatBecomeHugeAreNotCollectedIntoABatch() {
+        cluster.forgetEvents();
+
+        assertThat(sales.keyBy(sale -> "k".repeat(sale.id() % 3_000 < 2_500 ? 1 : 100_000) + sale.id() % 2)
+                        .aggregate(Aggregators.count())
+                        .map(count -> count.key().length() + ":" + count.value())
+                        .collect())
+                .containsExactlyInAnyOrder("2:5000", "2:5000", "100001:1000", "100001:1000");
+
+        List<EngineEvent.TaskRowsCounted> counts =
+                cluster.events(EngineEvent.TaskRowsCounted.class).toList();
+        assertThat(counts).anyMatch(task -> task.vectorizedRows() > 1_000 && task.rowWiseRows() >= 500);
     }
 
     @Test
