@@ -123,15 +123,16 @@ class ColumnarKeysTest {
     void computedKeysThatBecomeHugeAreNotCollectedIntoABatch() {
         cluster.forgetEvents();
 
-        assertThat(sales.keyBy(sale -> "k".repeat(sale.id() % 3_000 < 2_500 ? 1 : 100_000) + sale.id() % 2)
+        assertThat(sales.filter(sale -> sale.id() % 5 != 0)
+                        .keyBy(sale -> "k".repeat(sale.id() % 3_000 < 2_500 ? 1 : 100_000) + sale.id() % 2)
                         .aggregate(Aggregators.count())
                         .map(count -> count.key().length() + ":" + count.value())
                         .collect())
-                .containsExactlyInAnyOrder("2:5000", "2:5000", "100001:1000", "100001:1000");
+                .containsExactlyInAnyOrder("2:4000", "2:4000", "100001:800", "100001:800");
 
         List<EngineEvent.TaskRowsCounted> counts =
                 cluster.events(EngineEvent.TaskRowsCounted.class).toList();
-        assertThat(counts).anyMatch(task -> task.vectorizedRows() > 1_000 && task.rowWiseRows() >= 500);
+        assertThat(counts).anyMatch(task -> task.vectorizedRows() > 1_000 && task.rowWiseRows() >= 400);
     }
 
     @Test
