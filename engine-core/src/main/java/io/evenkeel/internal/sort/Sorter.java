@@ -257,6 +257,11 @@ public final class Sorter implements MemoryConsumer, Closeable {
         }
 
         @Override
+        public void recycle() {
+            batch.recycle();
+        }
+
+        @Override
         public void close() throws IOException {
             merged = null;
             Sorter.this.close();

@@ -262,9 +262,18 @@ public final class Dictionary {
         return shift;
     }
 
-    /** Returns an empty dictionary that takes over the memory of this one, which must not be used any more. */
+    /**
+     * Returns an empty dictionary that takes over the memory of this one, which must not be used any more. With assertions on,
+     * the entries are overwritten at once, to expose stale readers.
+     */
     public Dictionary recycle() {
+        assert poison();
         return new Dictionary(codec, bytes, offsets, objectLimit);
+    }
+
+    private boolean poison() {
+        Arrays.fill(bytes, 0, length(), (byte) 0xA5);
+        return true;
     }
 
     /** Returns a flat dictionary for reading the present entries, which must be encoded. It shares their memory. */

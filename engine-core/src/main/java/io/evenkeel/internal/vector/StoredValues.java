@@ -141,7 +141,7 @@ final class StoredValues {
         return length == FIELD_MASK ? page(word).length : length;
     }
 
-    /** Turns the words in a vector into dictionary ids. Values in pages are copied into a new flat dictionary. */
+    /** Turns the words in a vector into dictionary ids. Values in pages are copied into a flat dictionary of the vector. */
     void resolve(Vector column, int count) {
         long[] ids = column.open(count);
         Dictionary shared = repeated.dictionary();
@@ -155,7 +155,7 @@ final class StoredValues {
             column.use(shared);
             return;
         }
-        Dictionary copies = Dictionary.flat(codec, count + 1, Math.toIntExact(length));
+        Dictionary copies = column.newDictionary(codec, count, Math.toIntExact(length), true);
         for (int from = 0; from < count; from += Dictionary.PREFETCHED) {
             int to = Math.min(count, from + Dictionary.PREFETCHED);
             prefetched = prefetch(ids, from, to);

@@ -202,11 +202,13 @@ public final class Vector {
     Dictionary newDictionary(Codec<Object> codec, int entries, int length, boolean isFlat) {
         Dictionary recycled = spare;
         spare = null;
-        if (recycled == null || !recycled.isFlat() || !isFlat) {
+        if (recycled == null || recycled.isFlat() != isFlat) {
             return Dictionary.sized(codec, entries, length, isFlat);
         }
         // Growing it would double it, although later batches are hardly longer.
-        return recycled.array().length >= length ? recycled : Dictionary.flat(codec, entries, length + length / 8);
+        return recycled.array().length >= length
+                ? recycled
+                : Dictionary.sized(codec, entries, length + length / 8, isFlat);
     }
 
     /** Takes ownership of a dictionary, which counts towards the size of the vector. */

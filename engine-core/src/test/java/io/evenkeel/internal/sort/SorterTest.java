@@ -18,6 +18,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
@@ -104,6 +105,32 @@ final class SorterTest {
         List<String> keys = TestBatches.strings(new Random(seed), count, 500);
         Collections.shuffle(keys, new Random(seed));
         return keys;
+    }
+
+    @Test
+    void theResultReusesTheMemoryOfARecycledBatchOnly() throws IOException {
+        List<Integer> keys = IntStream.range(0, Batch.MAX_ROWS).boxed().toList();
+        try (SpillScene scene = new SpillScene(temp, 8 << 20, SpillScene.small(3), SpillScene.anyPages(new Random(0)));
+                Sorter sorter = new Sorter(scene.context(), SortOrder.natural(INTS, false), STRINGS)) {
+            for (String copy : List.of("a", "b", "c", "d")) {
+                sorter.add(
+                        TestBatches.batch(INTS, keys),
+                        TestBatches.batch(
+                                STRINGS,
+                                keys.stream().map(key -> copy + (10_000 + key)).toList()));
+            }
+            BatchSource sorted = sorter.sortedValues();
+            Dictionary retained =
+                    Objects.requireNonNull(sorted.next()).column(0).dictionary();
+            byte[] recycled =
+                    Objects.requireNonNull(sorted.next()).column(0).dictionary().array();
+            sorted.recycle();
+            Batch third = Objects.requireNonNull(sorted.next());
+
+            assertThat(third.column(0).dictionary().array()).isSameAs(recycled);
+            assertThat(third.value(1)).isEqualTo("b" + (10_000 + Batch.MAX_ROWS / 2));
+            assertThat(retained.decode(1)).isEqualTo("a10000");
+        }
     }
 
     /** SPARK-21907, SPARK-22713: memory may be requested at any moment, also half way through the result. */

@@ -189,6 +189,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
                     pairs, input instanceof ReadAhead.Source ahead ? ahead.valueObjects() : null, maxGroups);
             if (deferred != null) {
                 spilled.add(deferred);
+            } else {
+                input.recycle();
             }
         }
     }

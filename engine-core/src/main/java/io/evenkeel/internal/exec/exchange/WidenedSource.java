@@ -92,6 +92,11 @@ public final class WidenedSource implements BatchSource {
     }
 
     @Override
+    public void recycle() {
+        input.recycle();
+    }
+
+    @Override
     public void close() throws IOException {
         input.close();
     }

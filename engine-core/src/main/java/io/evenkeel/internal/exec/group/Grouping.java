@@ -59,6 +59,7 @@ final class Grouping implements Closeable {
             HashGroups held = table;
             if (held != null && memory.growWithin(held.bytes(side, pairs), maxTableBytes)) {
                 held.add(side, pairs);
+                input.recycle();
             } else {
                 switchToSorting();
                 sort(side, pairs);

@@ -29,6 +29,7 @@ public final class SortByKey {
             try (BatchSource input = inputs.batches(0)) {
                 for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
                     sorter.add(pairs.keys(), pairs.values());
+                    input.recycle();
                 }
             }
             return new BatchReader(sorter.sortedValues());
