@@ -47,7 +47,7 @@ public final class PointerSort {
         if (4L * count > pairs.length) {
             throw new IllegalArgumentException("no room to sort " + count + " pairs in " + pairs.length + " longs");
         }
-        new PointerSort(pairs, pairs, 2 * count, null).sort(0, count, Long.BYTES);
+        new PointerSort(pairs, pairs, 2 * count, null).sort(0, count);
     }
 
     /**
@@ -65,16 +65,14 @@ public final class PointerSort {
             throw new IllegalArgumentException(
                     "no room to sort " + (to - from) + " pairs in " + pairs.length + " and " + work.length + " longs");
         }
-        new PointerSort(pairs, work, 0, ties).sort(from, to, Long.BYTES);
+        new PointerSort(pairs, work, 0, ties).sort(from, to);
     }
 
-    /**
-     * Sorts a range of pairs.
-     *
-     * @param digits how many of the last bytes of the prefixes may differ
-     */
-    private void sort(int start, int end, int digits) {
-        int rest = end - start <= FEW ? insertByPrefixes(start, end) : radixSort(start, end, digits);
+    private void sort(int start, int end) {
+        int rest = end - start <= FEW ? insertByPrefixes(start, end) : radixSort(start, end);
+        if (rest == 0 && ties == null) {
+            return;
+        }
         int first = start;
         boolean isOneKey = true;
         for (int i = start + 1; i < end; i++) {
@@ -86,17 +84,17 @@ public final class PointerSort {
                 isOneKey = false;
                 continue;
             }
-            sortRest(first, i, rest, isOneKey);
+            sortRest(first, i, isOneKey);
             first = i;
             isOneKey = true;
         }
-        sortRest(first, end, rest, isOneKey);
+        sortRest(first, end, isOneKey);
     }
 
     /** Sorts pairs whose prefixes differ only in their last bytes. */
-    private void sortRest(int start, int end, int digits, boolean isOneKey) {
+    private void sortRest(int start, int end, boolean isOneKey) {
         if (!isOneKey) {
-            sort(start, end, digits);
+            sort(start, end);
         } else if (ties != null && end - start > 1) {
             mergeSort(start, end, ties);
         }
@@ -105,13 +103,11 @@ public final class PointerSort {
     /**
      * Sorts by the first bytes that differ.
      *
-     * @return the number of trailing bytes that were ignored; less than {@code digits}
+     * @return the number of trailing bytes that were ignored
      */
-    private int radixSort(int start, int end, int digits) {
-        long differing = 0;
-        for (int i = start + 1; i < end; i++) {
-            differing |= pairs[2 * i] ^ pairs[2 * start];
-        }
+    private int radixSort(int start, int end) {
+        long differing = differingBits(start, end);
+        int digits = Long.BYTES - Long.numberOfLeadingZeros(differing) / Byte.SIZE;
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(end - start) + SPARE_BITS;
         int last = digits;
         while (last > 0 && bits > 0) {
@@ -134,6 +130,14 @@ public final class PointerSort {
             System.arraycopy(work, workStart, pairs, 2 * start, 2 * (end - start));
         }
         return last;
+    }
+
+    private long differingBits(int start, int end) {
+        long differing = 0;
+        for (int i = start + 1; i < end; i++) {
+            differing |= pairs[2 * i] ^ pairs[2 * start];
+        }
+        return differing;
     }
 
     private int[] counts(int start, int end, int firstDigit, int digits) {
