@@ -34,7 +34,8 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-XX:Tier4BackEdgeThreshold=150000",
             "-XX:+UseCondCardMark",
             "-XX:MetaspaceSize=128m",
-            "-Dio.netty.jfr.enabled=false");
+            "-Dio.netty.jfr.enabled=false",
+            "-Djdk.nio.maxCachedBufferSize=262144");
 
     /** The options that the launcher adds if the heap is larger than {@code LARGE_HEAP}. */
     private static final List<String> YOUNG =

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.file;
 
+import io.evenkeel.internal.storage.ChannelTransfers;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -22,7 +23,10 @@ public final class CountedStream extends OutputStream {
 
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
-        file.write(source, offset, length);
+        for (int done = 0, step; done < length; done += step) {
+            step = Math.min(length - done, ChannelTransfers.MAX_BYTES);
+            file.write(source, offset + done, step);
+        }
         bytes += length;
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.storage.store;
 
 import io.evenkeel.internal.error.Interrupts;
+import io.evenkeel.internal.storage.ChannelTransfers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -101,7 +102,18 @@ final class LocalStore implements FileStore {
 
         @Override
         public int read(long position, byte[] target, int offset, int length) throws IOException {
-            return Interrupts.aside(() -> channel.read(ByteBuffer.wrap(target, offset, length), position));
+            int done = 0;
+            while (done < length) {
+                ByteBuffer part =
+                        ByteBuffer.wrap(target, offset + done, Math.min(length - done, ChannelTransfers.MAX_BYTES));
+                long at = position + done;
+                int read = Interrupts.aside(() -> channel.read(part, at));
+                if (read <= 0) {
+                    return done == 0 ? read : done;
+                }
+                done += read;
+            }
+            return done;
         }
 
         @Override
