@@ -32,6 +32,11 @@ class PosixLocaleTest {
             Row replacement = new Row(3, "Zürich +1");
             try (EngineSession session =
                     EngineSession.builder().master("local[1]").build()) {
+                String other = arguments[0] + "-new";
+                write(session.of(List.of(kept, replacement)), other, SaveMode.OVERWRITE_PARTITIONS);
+                assertThat(session.csv(other).records(Row.class).collect())
+                        .containsExactlyInAnyOrder(kept, replacement);
+
                 write(session.of(List.of(new Row(0, "Köln"))), arguments[0], SaveMode.ERROR_IF_EXISTS);
                 write(session.of(List.of(kept)), arguments[0], SaveMode.OVERWRITE);
                 write(session.of(List.of(new Row(2, replacement.city()))), arguments[0], SaveMode.APPEND);
