@@ -145,7 +145,8 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
 
     /**
      * Pipes the rows through an external command, one UTF-8 line per row, and returns the lines of its output. The
-     * executor starts one process per partition, and feeds it all rows before it returns a line. A non-zero exit code fails the job. Preserves partitions.
+     * executor starts one process per partition, and feeds it all rows before it returns a line. A non-zero exit code
+     * fails the job. Preserves partitions.
      */
     public Dataset<String> pipe(List<String> command) {
         CallSite site = CallSites.of("pipe");
