@@ -12,11 +12,11 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.Extremum;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.Moments;
 import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
-import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
 import io.evenkeel.internal.exec.aggregate.Selection;
 import io.evenkeel.internal.lambda.ElementAt;
@@ -184,28 +184,18 @@ public final class FieldAggregators {
         return Double.longBitsToDouble(word(state, index));
     }
 
+    // With the bound Comparable<? super C>, javac could not infer the result of a lambda in min and max.
+
     /** Computes the smallest value of a field. */
     public static <V, C extends Comparable<?>> Aggregator<V, C> min(
             SerializableFunction<? super V, ? extends C> field) {
-        return FieldAggregators.<V, C, C>selecting(
-                field,
-                (best, next) -> best == null || (next != null && compare(next, best) < 0) ? next : best,
-                best -> best);
+        return builtIn(field, new Extremum(false).combiner(), best -> best);
     }
 
     /** Computes the largest value of a field. */
     public static <V, C extends Comparable<?>> Aggregator<V, C> max(
             SerializableFunction<? super V, ? extends C> field) {
-        return FieldAggregators.<V, C, C>selecting(
-                field,
-                (best, next) -> best == null || (next != null && compare(next, best) > 0) ? next : best,
-                best -> best);
-    }
-
-    /** With the bound {@code Comparable<? super C>}, javac could not infer the result of a lambda in a column. */
-    @SuppressWarnings("unchecked") // both are values of one field
-    private static int compare(Comparable<?> one, Object other) {
-        return ((Comparable<Object>) one).compareTo(other);
+        return builtIn(field, new Extremum(true).combiner(), best -> best);
     }
 
     /**
@@ -229,13 +219,6 @@ public final class FieldAggregators {
                 (V value) -> new Pair<>(order.apply(value), field.apply(value)),
                 new Selection.Extreme(isMax).combiner(),
                 best -> best == null ? null : ((Pair<?, ?>) best).value());
-    }
-
-    private static <V, C, R> Aggregator<V, R> selecting(
-            SerializableFunction<? super V, ? extends C> input,
-            SerializableBiFunction<C, C, C> better,
-            SerializableFunction<Object, ?> finish) {
-        return builtIn(input, new ObjectCombiner<C, C>(first -> first, better, better), finish);
     }
 
     /** Computes two aggregates in one pass, and passes them to a function such as the constructor of a record. */

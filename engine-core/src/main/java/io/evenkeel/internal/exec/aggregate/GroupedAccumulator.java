@@ -109,6 +109,11 @@ abstract class GroupedAccumulator<V, C> {
         return false;
     }
 
+    /** Returns whether the states are values such as numbers and dates, which are encoded one by one but cheaply. */
+    boolean holdsSmallValues() {
+        return false;
+    }
+
     /** Returns what {@link StateSizes} measures of a group: the state, or those of its parts that hold objects. */
     @Nullable
     Object heldObjects(int group) {

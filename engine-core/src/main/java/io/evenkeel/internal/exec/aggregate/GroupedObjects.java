@@ -92,4 +92,9 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     boolean holdsObjects() {
         return combined.hasObjects();
     }
+
+    @Override
+    boolean holdsSmallValues() {
+        return !holdsObjects();
+    }
 }

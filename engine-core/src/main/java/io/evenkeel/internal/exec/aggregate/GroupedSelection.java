@@ -19,12 +19,13 @@ import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value that a {@link Selection} keeps for each group. For columnar rows only the ranks are created, and the
+ * The value that a {@link Selection} keeps for each group. For columnar rows at most the ranks are created, and the
  * winners are copied column by column. Its states are batches of any row type.
  */
 @SuppressWarnings("NullAway") // values and ranks may be null
@@ -43,6 +44,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private boolean[] empty = {};
 
     private boolean hadEmpty;
+
+    /** The ranks, until one arrives that is not in a {@link RankColumn}. It is then null, and they are in {@link #ranks}. */
+    private @Nullable BestRanks words;
 
     private final ObjectSlots ranks;
     private final GroupRows stored;
@@ -69,11 +73,17 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private @Nullable BitSet rankColumns;
     private @Nullable RowProjection wholeRows;
 
+    /** The form of their ranks; null if these are computed. */
+    private @Nullable RowForm rankForm;
+
     GroupedSelection(Selection selection, CodecRegistry codecs) {
         this.selection = selection;
         this.rank = selection.rank();
         this.ranks = new ObjectSlots(rank instanceof PrunedParts some ? some.read() : PartsRead.ALL);
         this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
+        this.words = extreme != null
+                ? new BestRanks(extreme.isMax())
+                : selection instanceof Selection.Largest ? new BestRanks(true) : null;
         this.stored = new GroupRows(codecs);
         this.pending = BatchBuilder.ofValues(codecs);
     }
@@ -119,10 +129,23 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     @Override
     void add(int group, @Nullable Object value) throws Exception {
+        boxRanks();
         if (extreme == null ? wins(group, value) : wins(group, copiedRank(value), null, 0)) {
             keep(id(group), value);
         } else if (group < 0) {
             keep(~group, null);
+        }
+    }
+
+    private void boxRanks() {
+        if (words != null) {
+            ranks.resize(words.capacity());
+            for (int group = 0; group < words.size(); group++) {
+                if (!empty[group]) {
+                    ranks.set(group, words.get(group));
+                }
+            }
+            words = null;
         }
     }
 
@@ -168,8 +191,8 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         int[] positions = rows.positions();
         ColumnRows values = valuesOf(rows, late.copied());
         boolean maySkip = extreme != null
-                && (late.copied().parts().size() != 2
-                        || late.copied().parts().get(1).isNullable());
+                && (!(late.copied() instanceof RowForm.Struct pair)
+                        || pair.parts().get(1).isNullable());
         int count =
                 select(values, maySkip ? values.byPosition() : null, positions, groups, rows.size(), rows::combining);
         if (count > 0) {
@@ -202,6 +225,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         if (values.records() != analysed) {
             analysed = values.records();
             rankColumns = values.reads().components(rank);
+            rankForm = values.reads().of(rank).part();
             wholeRows = RowProjection.of(values, SameValue.function()).orElse(null);
         }
     }
@@ -252,6 +276,49 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             throws Exception {
         flush();
         analyse(values);
+        Optional<RankColumn> column =
+                words == null ? Optional.empty() : rankColumn(values).filter(words::accepts);
+        int count = column.isPresent()
+                ? selectByWords(column.get(), positions, groups, size)
+                : selectByObjects(values, whole, positions, groups, size, onFailure);
+        storeNulls(groups, size);
+        return withoutReplaced(count);
+    }
+
+    private Optional<RankColumn> rankColumn(ColumnRows values) {
+        return extreme == null
+                ? RankColumn.of(rankForm, values.columns())
+                : RankColumn.ofCompletePairs(values.records().form(), values.columns());
+    }
+
+    private int selectByWords(RankColumn column, int[] positions, int[] groups, int size) {
+        int found = words.add(column, positions, groups, size);
+        int count = 0;
+        for (int i = 0; i < found; i++) {
+            int row = words.winner(i);
+            int group = id(groups[row]);
+            // If the group is not empty, a first row that is skipped has been replaced by a later winner.
+            boolean isEmpty = extreme != null && words.isNull(group);
+            hadEmpty |= isEmpty;
+            if (hadEmpty) {
+                empty[group] = isEmpty;
+            }
+            winners[count] = positions[row];
+            targets[count] = group;
+            count += isEmpty ? 0 : 1;
+        }
+        return count;
+    }
+
+    private int selectByObjects(
+            ColumnRows values,
+            IntFunction<Object> whole,
+            int[] positions,
+            int[] groups,
+            int size,
+            IntConsumer onFailure)
+            throws Exception {
+        boxRanks();
         IntFunction<@Nullable Object> pruned = values.of(rankColumns).byPosition();
         ranks.fetch(groups, size, 1);
         int count = 0;
@@ -270,8 +337,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
                 throw e;
             }
         }
-        storeNulls(groups, size);
-        return withoutReplaced(count);
+        return count;
     }
 
     /** Initializes the state of a batch's new groups that are still empty. */
@@ -330,13 +396,17 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     void resize(int groups) {
         hasWinner = new boolean[groups];
         empty = Arrays.copyOf(empty, groups);
-        ranks.resize(groups);
+        if (words == null) {
+            ranks.resize(groups);
+        } else {
+            words.resize(groups);
+        }
         stored.resize(groups);
     }
 
     @Override
     long groupBytes() {
-        return 2L * Integer.BYTES + 2 + (ranks.hasObjects() ? RANK_BYTES : 0);
+        return 2L * Integer.BYTES + 2 + (words != null ? BestRanks.GROUP_BYTES : ranks.hasObjects() ? RANK_BYTES : 0);
     }
 
     @Override

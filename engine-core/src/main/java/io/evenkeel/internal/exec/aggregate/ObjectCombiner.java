@@ -57,6 +57,13 @@ public record ObjectCombiner<V, C>(
     }
 
     @Override
+    public GroupedAccumulator<V, C> accumulator() {
+        return add instanceof Extremum extremum
+                ? new GroupedExtrema<>(this, extremum.isMax())
+                : new GroupedObjects<>(this);
+    }
+
+    @Override
     public boolean keepsFirstValue() {
         return add instanceof Selection.First;
     }

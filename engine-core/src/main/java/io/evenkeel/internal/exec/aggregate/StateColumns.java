@@ -56,8 +56,10 @@ final class StateColumns {
                 return false;
             }
         }
-        boolean areSmall = states instanceof GroupedObjects<?, ?> && !states.holdsObjects();
-        return !parts.isEmpty() || areSmall || states.storesRows() || (primitiveType != null && !states.hasNulls());
+        return !parts.isEmpty()
+                || states.holdsSmallValues()
+                || states.storesRows()
+                || (primitiveType != null && !states.hasNulls());
     }
 
     /** Returns whether states of a type are merged without creating their objects. */

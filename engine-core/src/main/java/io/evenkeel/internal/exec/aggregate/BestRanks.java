@@ -1,0 +1,127 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The largest or smallest value of each group, as the words of a {@link RankColumn}. Any value is better than null, and the
+ * first of equal ones stays. Confined to the task's thread.
+ */
+final class BestRanks {
+
+    static final int GROUP_BYTES = 2 * Long.BYTES;
+
+    private final boolean isMax;
+
+    /** Null before the first rows. */
+    private RankColumn.@Nullable Type type;
+
+    private long[] words = {};
+    private int size;
+
+    /** The words of the current rows, and the indexes of those that have won. */
+    private long[] firsts = {};
+
+    private long[] seconds = {};
+    private int[] winners = {};
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long prefetched;
+
+    BestRanks(boolean isMax) {
+        this.isMax = isMax;
+    }
+
+    /** Returns whether a column has the type of all earlier ones. */
+    boolean accepts(RankColumn column) {
+        return type == null || type.equals(column.type());
+    }
+
+    /**
+     * Adds some rows of a column that it {@link #accepts}, and returns how many were the best of their group so far. These
+     * include the first row of each group, even if it is null.
+     *
+     * @param groups as {@link GroupedAccumulator#addAll} takes them
+     */
+    int add(RankColumn column, int[] positions, int[] groups, int count) {
+        type = column.type();
+        if (winners.length < count) {
+            firsts = new long[count];
+            seconds = new long[count];
+            winners = new int[count];
+        }
+        column.gather(positions, count, firsts, seconds);
+        if (size > ObjectSlots.FEW) {
+            prefetch(groups, count);
+        }
+        return select(groups, count, column.type().javaType() == BigDecimal.class);
+    }
+
+    private void prefetch(int[] groups, int count) {
+        long sum = 0;
+        for (int row = 0; row < count; row++) {
+            sum += words[2 * GroupedAccumulator.id(groups[row])];
+        }
+        prefetched = sum;
+    }
+
+    private int select(int[] groups, int count, boolean areDecimals) {
+        int found = 0;
+        for (int row = 0; row < count; row++) {
+            int group = GroupedAccumulator.id(groups[row]);
+            if (groups[row] < 0 || isBetter(firsts[row], seconds[row], group, areDecimals)) {
+                words[2 * group] = firsts[row];
+                words[2 * group + 1] = seconds[row];
+                winners[found++] = row;
+                size = Math.max(size, group + 1);
+            }
+        }
+        return found;
+    }
+
+    private boolean isBetter(long first, long second, int group, boolean areDecimals) {
+        long bestFirst = words[2 * group];
+        long bestSecond = words[2 * group + 1];
+        if (second == RankColumn.NULL || bestSecond == RankColumn.NULL) {
+            return second != RankColumn.NULL;
+        } else if (areDecimals && second != bestSecond) {
+            return precedes(
+                    BigDecimal.valueOf(first, (int) second).compareTo(BigDecimal.valueOf(bestFirst, (int) bestSecond)),
+                    0);
+        }
+        return first == bestFirst ? precedes(second, bestSecond) : precedes(first, bestFirst);
+    }
+
+    private boolean precedes(long word, long other) {
+        return isMax ? word > other : word < other;
+    }
+
+    /** Returns the index among the last rows of one that {@link #add} has counted. The indexes ascend. */
+    int winner(int number) {
+        return winners[number];
+    }
+
+    boolean isNull(int group) {
+        return words[2 * group + 1] == RankColumn.NULL;
+    }
+
+    @Nullable
+    Object get(int group) {
+        return type == null ? null : type.value(words[2 * group], words[2 * group + 1]);
+    }
+
+    /** Returns the number of groups that have had a row. */
+    int size() {
+        return size;
+    }
+
+    int capacity() {
+        return words.length / 2;
+    }
+
+    /** Grows to this many groups. */
+    void resize(int groups) {
+        words = Arrays.copyOf(words, 2 * groups);
+    }
+}
