@@ -43,7 +43,7 @@ public final class Skew {
         return of(new SkewStep.Auto());
     }
 
-    /** Drops the rows with these keys from both sides. An accumulator and the log report the number of dropped rows. */
+    /** Drops the rows with these keys from both sides. An accumulator and the event log have their number. */
     public static Skew dropKeys(Collection<?> keys) {
         return of(new SkewStep.DropKeys(keys));
     }
@@ -76,7 +76,8 @@ public final class Skew {
     }
 
     /**
-     * Broadcasts the smaller side to every executor if its size is at most {@code evenkeel.skew.broadcast.threshold}.
+     * Broadcasts a side whose size is at most {@code evenkeel.skew.broadcast.threshold} to every executor. Of the sides
+     * that the join type allows, the right one is tried first.
      */
     public static Skew broadcast() {
         return of(new SkewStep.BroadcastSide(Optional.empty(), Optional.empty()));
