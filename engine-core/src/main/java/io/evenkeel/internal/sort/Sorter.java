@@ -258,7 +258,9 @@ public final class Sorter implements MemoryConsumer, Closeable {
 
         @Override
         public void recycle() {
-            batch.recycle();
+            if (phase == Phase.READING_BUFFER) { // after a spill, the last batch may be the merger's
+                batch.recycle();
+            }
         }
 
         @Override

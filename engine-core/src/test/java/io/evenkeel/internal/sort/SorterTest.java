@@ -130,6 +130,12 @@ final class SorterTest {
             assertThat(third.column(0).dictionary().array()).isSameAs(recycled);
             assertThat(third.value(1)).isEqualTo("b" + (10_000 + Batch.MAX_ROWS / 2));
             assertThat(retained.decode(1)).isEqualTo("a10000");
+
+            Dictionary beforeSpill = third.column(0).dictionary();
+            scene.takeAllAndGiveBack();
+            assertThat(sorted.next()).isNotNull().isNotSameAs(third);
+            sorted.recycle();
+            assertThat(beforeSpill.decode(1)).isEqualTo("a" + (10_000 + Batch.MAX_ROWS / 2));
         }
     }
 

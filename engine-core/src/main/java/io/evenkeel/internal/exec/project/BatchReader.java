@@ -82,12 +82,12 @@ public final class BatchReader implements Records<Object> {
         if (!hasSharedVectors) {
             input.recycle();
         }
-        hasSharedVectors = false;
         Batch read = input.next();
         if (read == null) {
             return false;
         }
         batch = read;
+        hasSharedVectors = false;
         size = read.size();
         next = 0;
         total += size;

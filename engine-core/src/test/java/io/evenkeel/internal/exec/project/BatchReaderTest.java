@@ -56,7 +56,7 @@ class BatchReaderTest {
     @Test
     void aBatchIsRecycledOnlyIfNoSinkHasTakenItsVectors() throws Exception {
         List<String> events = new ArrayList<>();
-        Iterator<Integer> taken = List.of(0, ColumnRows.FEWEST_ROWS, 1, 0).iterator();
+        Iterator<Integer> taken = List.of(0, ColumnRows.FEWEST_ROWS, 1, 0, 1).iterator();
         ColumnSink sink = new ColumnSink() {
             @Override
             public int acceptAll(ColumnRows rows) {
@@ -84,8 +84,10 @@ class BatchReaderTest {
             }
         };
 
-        new BatchReader(source).forEachRemaining(sink);
+        BatchReader reader = new BatchReader(source);
+        reader.forEachRemaining(sink);
+        assertThat(reader.tryAdvance(sink)).isFalse();
 
-        assertThat(events).endsWith("declined", "recycled", "taken", "taken", "declined", "recycled");
+        assertThat(events).endsWith("declined", "recycled", "taken", "taken", "declined", "recycled", "taken");
     }
 }
