@@ -70,6 +70,16 @@ public final class Utf8Strings {
         return state == Utf8Automaton.START;
     }
 
+    /** Returns whether the adjacent strings that start at {@code offsets[from..to)} are each valid UTF-8. */
+    public static boolean areValid(byte[] bytes, int[] offsets, int from, int to) {
+        for (int i = from; i < to && offsets[i] < offsets[to]; i++) {
+            if (bytes[offsets[i]] < (byte) 0xC0) {
+                return false; // it starts within a character
+            }
+        }
+        return isValid(bytes, offsets[from], offsets[to]);
+    }
+
     /** Returns the offset of the first byte that starts no valid sequence, or the end. */
     public static int skipValid(byte[] bytes, int start, int end) {
         int at = start;
@@ -181,14 +191,18 @@ public final class Utf8Strings {
     }
 
     /** Returns the string that fills a range. */
-    @SuppressWarnings("deprecation") // the bytes are the characters, and the JIT has an intrinsic for this constructor
     public static String decode(byte[] bytes, int start, int end) {
-        return isAscii(bytes, start, end)
-                ? new String(bytes, 0, start, end - start)
-                : decodeCodePoints(bytes, start, end);
+        return isAscii(bytes, start, end) ? decodeAscii(bytes, start, end) : decodeCodePoints(bytes, start, end);
     }
 
-    private static String decodeCodePoints(byte[] bytes, int start, int end) {
+    /** Decodes a range that is known to be ASCII. */
+    @SuppressWarnings("deprecation") // the bytes are the characters, and the JIT has an intrinsic for this constructor
+    public static String decodeAscii(byte[] bytes, int start, int end) {
+        return new String(bytes, 0, start, end - start);
+    }
+
+    /** Decodes a range that is not expected to be ASCII. */
+    public static String decodeCodePoints(byte[] bytes, int start, int end) {
         char[] chars = new char[end - start];
         int count = 0;
         for (int at = start; at < end; ) {
@@ -210,8 +224,8 @@ public final class Utf8Strings {
     }
 
     /** Returns the {@link StructuralHash} of the string that fills a range. */
-    public static long hash(byte[] bytes, int start, int end) {
-        return isAscii(bytes, start, end)
+    public static long hash(byte[] bytes, int start, int end, boolean isAscii) {
+        return isAscii
                 ? StructuralHash.hashNarrowString(bytes, start, end - start)
                 : StructuralHash.hashString(decodeCodePoints(bytes, start, end));
     }

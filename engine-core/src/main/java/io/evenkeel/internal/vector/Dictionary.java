@@ -61,6 +61,11 @@ public final class Dictionary {
     private int longest;
     private boolean hasUnencoded;
 
+    /** The number of leading bytes that are known to be ASCII, and whether a later one is not. Readers may race to set both. */
+    private int asciiBytes;
+
+    private boolean hasOtherBytes;
+
     /** Reads the child vectors of lists; null if there are none. */
     private @Nullable IntFunction<@Nullable Object> elements;
 
@@ -224,6 +229,36 @@ public final class Dictionary {
         return isValid ? endEntry(start + length) : -1;
     }
 
+    /**
+     * Adds strings of {@code total} bytes without creating them, and stores their ids from position {@code at} on. A negative length
+     * gets the id 0.
+     *
+     * @return false, having added nothing, if one is not valid UTF-8
+     */
+    boolean addUtf8(byte[] source, int[] starts, int[] lengths, int count, int total, long[] ids, int at) {
+        int end = reserve(total);
+        if (offsets.length <= size + count) {
+            offsets = Arrays.copyOf(offsets, Math.max(size + count + 1, 2 * offsets.length));
+        }
+        int first = size;
+        int id = first;
+        int max = longest;
+        for (int i = 0; i < count; i++) {
+            int length = lengths[i];
+            ids[at + i] = length < 0 ? 0 : id;
+            if (length >= 0) {
+                System.arraycopy(source, starts[i], bytes, end, length);
+                end += length;
+                offsets[++id] = end;
+                max = Math.max(max, length);
+            }
+        }
+        longest = max;
+        size = id;
+        size = isAllAscii() || Utf8Strings.areValid(bytes, offsets, first, id) ? id : first;
+        return size == id;
+    }
+
     /** Returns an empty dictionary with room for a number of entries and bytes. */
     static Dictionary sized(Codec<Object> codec, int entries, int length, boolean isFlat) {
         return new Dictionary(codec, entries + 1, length, isFlat ? 0 : UNACCOUNTED_BYTES);
@@ -281,12 +316,15 @@ public final class Dictionary {
         Dictionary view = new Dictionary(codec, bytes, offsets, 0);
         view.size = size;
         view.longest = longest;
+        view.hasOtherBytes = !isText || !isAllAscii();
+        view.asciiBytes = asciiBytes;
         return view;
     }
 
     /** Removes the encoded entry that was added last. Its id must not have been handed out. */
     void removeLast() {
         size--;
+        asciiBytes = Math.min(asciiBytes, length());
     }
 
     /** Makes room for more bytes, and returns where they go. */
@@ -503,7 +541,25 @@ public final class Dictionary {
     }
 
     private String decodeString(int id) {
-        return Utf8Strings.decode(bytes, offsets[id], offsets[id + 1]);
+        return isAscii(id)
+                ? Utf8Strings.decodeAscii(bytes, offsets[id], offsets[id + 1])
+                : Utf8Strings.decodeCodePoints(bytes, offsets[id], offsets[id + 1]);
+    }
+
+    /** Returns whether an encoded entry is ASCII. As long as all are, they are tested together. */
+    public boolean isAscii(int id) {
+        return hasOtherBytes
+                ? Utf8Strings.isAscii(bytes, offsets[id], offsets[id + 1])
+                : offsets[id + 1] <= asciiBytes || isAllAscii() || isAscii(id);
+    }
+
+    private boolean isAllAscii() {
+        if (hasOtherBytes || !Utf8Strings.isAscii(bytes, asciiBytes, length())) {
+            hasOtherBytes = true;
+            return false;
+        }
+        asciiBytes = length();
+        return true;
     }
 
     /** Fills a vector with a new, unencoded object for each of the first rows of a vector of encoded entries. */
@@ -548,7 +604,7 @@ public final class Dictionary {
 
     private long hash(int id, ByteReader in) {
         return isText
-                ? Utf8Strings.hash(bytes, offsets[id], offsets[id + 1])
+                ? Utf8Strings.hash(bytes, offsets[id], offsets[id + 1], isAscii(id))
                 : Objects.requireNonNull(codec).hash(open(id, in));
     }
 

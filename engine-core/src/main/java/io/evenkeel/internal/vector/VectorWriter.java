@@ -174,7 +174,7 @@ public final class VectorWriter {
         return dictionary.addObject(value);
     }
 
-    private boolean hasRoom(int length) {
+    private boolean hasRoom(long length) {
         return length <= Batch.MAX_BYTES - (dictionary.length() - lengthBefore);
     }
 
@@ -200,6 +200,16 @@ public final class VectorWriter {
             setWord(row, intern(id));
         }
         return id >= 0;
+    }
+
+    /**
+     * Does the same for consecutive rows of a flat column, whose strings have {@code total} bytes. A negative length sets null.
+     *
+     * @return false if the caller has to set them one by one
+     */
+    public boolean setUtf8(int row, int count, byte[] bytes, int[] starts, int[] lengths, long total) {
+        return hasRoom(total)
+                && dictionary.addUtf8(bytes, starts, lengths, count, (int) total, vector.open(row + count), row);
     }
 
     /** Sets a row in a flat column of lists to the elements of child vectors from the end of the previous list up to a position. */

@@ -77,7 +77,8 @@ class Utf8StringsTest {
         assertThat(Utf8Strings.isValid(bytes, 0, bytes.length)).isEqualTo(isValid);
         assertThat(Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))).isEqualTo(isValid);
         assertThat(Utf8Strings.decode(bytes, 0, bytes.length)).isEqualTo(text);
-        assertThat(Utf8Strings.hash(bytes, 0, bytes.length)).isEqualTo(StructuralHash.hash(text));
+        assertThat(Utf8Strings.hash(bytes, 0, bytes.length, Utf8Strings.isAscii(bytes, 0, bytes.length)))
+                .isEqualTo(StructuralHash.hash(text));
 
         ByteWriter expected = new ByteWriter(0);
         new StringCodec().write(text, expected);

@@ -76,4 +76,30 @@ class DictionaryTest {
         assertThat(strings.isEncodedBy(STRINGS)).isFalse();
         assertThat(strings.value(1)).isEqualTo("encoded");
     }
+
+    @Test
+    void stringsThatAreAddedTogetherMustEachBeValid() {
+        Dictionary strings = Dictionary.flat(STRINGS, 0, 0);
+        byte[] bytes = "aéb".getBytes(StandardCharsets.UTF_8);
+        long[] ids = new long[5];
+        assertThat(strings.addUtf8(bytes, new int[] {0, 2, 2}, new int[] {2, 0, 2}, 3, 4, ids, 0))
+                .isFalse();
+        assertThat(strings.addUtf8(bytes, new int[] {0}, new int[] {2}, 1, 2, ids, 0))
+                .isFalse();
+        assertThat(strings.size()).isEqualTo(1);
+        assertThat(strings.addUtf8(bytes, new int[] {0, 0, 1, 4}, new int[] {1, -1, 3, 0}, 4, 4, ids, 1))
+                .isTrue();
+        assertThat(Arrays.stream(ids, 1, 5).mapToObj(id -> strings.value((int) id)))
+                .containsExactly("a", null, "éb", "");
+    }
+
+    @Test
+    void anEntryInThePlaceOfARemovedOneIsTestedForAsciiAgain() {
+        Dictionary strings = Dictionary.flat(STRINGS, 0, 0);
+        assertThat(strings.isAscii(strings.add("ascii"))).isTrue();
+        strings.removeLast();
+        assertThat(strings.value(strings.add("é"))).isEqualTo("é");
+        assertThat(strings.isAscii(strings.add("later"))).isTrue();
+        assertThat(strings.flatView().value(1)).isEqualTo("é");
+    }
 }

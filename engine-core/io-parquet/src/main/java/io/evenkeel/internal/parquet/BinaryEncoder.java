@@ -95,7 +95,7 @@ final class BinaryEncoder extends ValueEncoder {
         }
         byte[] bytes = strings.array();
         int start = strings.start(id);
-        if (!Utf8Strings.isAscii(bytes, start, start + length) && !Utf8Strings.isValid(bytes, start, start + length)) {
+        if (!strings.isAscii(id) && !Utf8Strings.isValid(bytes, start, start + length)) {
             return false;
         }
         if (translates) {

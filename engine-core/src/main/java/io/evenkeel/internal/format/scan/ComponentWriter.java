@@ -172,6 +172,13 @@ public final class ComponentWriter {
         return isString && length >= 0 && value.setUtf8(row, slices.bytes(), slices.starts()[index], length);
     }
 
+    /** Sets consecutive rows from the first slices, except those without bytes. Returns false if they have to be set one by one. */
+    boolean setAllUtf8(int row, Slices slices, int count) {
+        return takesBytes()
+                && value.setUtf8(
+                        row, count, slices.bytes(), slices.starts(), slices.lengths(), slices.length(0, count));
+    }
+
     /** Returns whether the values are stored as the words of a logical type. */
     boolean isLogical() {
         return logical != null;

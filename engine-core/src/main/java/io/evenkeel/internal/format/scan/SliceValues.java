@@ -51,6 +51,10 @@ public final class SliceValues {
     private @Nullable Dictionary dictionary;
 
     private long rows;
+
+    /** How many of these rows were null, in the calls that had a new string. */
+    private long nulls;
+
     private boolean remembers = true;
 
     /**
@@ -80,14 +84,22 @@ public final class SliceValues {
         }
         use(into.dictionary());
         if (!into.isFlat() && remembers(count, into.hasIds() ? MAX_IN_DICTIONARY : maxOthers)) {
+            int distinctBefore = known.size();
             number(count, false);
-            if (into.isString() && isMostlyDistinct()) {
-                into.expectDistinct();
+            int written = values.write(numbers, count, known.size(), into, at);
+            if (into.isString() && known.size() > distinctBefore) {
+                countNulls(into.vectors()[0].words(at + written), at, at + written);
+                if (isMostlyDistinct()) {
+                    into.expectDistinct();
+                }
             }
-            return values.write(numbers, count, known.size(), into, at);
+            return written;
         }
         if (into.isString()) {
             quoting.unquote(slices, count);
+        }
+        if (into.setAllUtf8(at, slices, count)) {
+            return convertAbsent(into, at, count);
         }
         int row = 0;
         while (row < count && (into.setUtf8(at + row, slices, row) || convert(row, into, at + row))) {
@@ -96,10 +108,26 @@ public final class SliceValues {
         return row;
     }
 
+    private int convertAbsent(ComponentWriter into, int at, int count) {
+        int[] lengths = slices.lengths();
+        int row = 0;
+        while (row < count && (lengths[row] >= 0 || convert(row, into, at + row))) {
+            row++;
+        }
+        return row;
+    }
+
+    private void countNulls(long[] ids, int from, int to) {
+        for (int row = from; row < to; row++) {
+            nulls += 1 - Long.signum(ids[row]);
+        }
+    }
+
     private boolean isMostlyDistinct() {
+        long present = rows - nulls;
         long distinct = known.size();
         boolean areLong = known.storedBytes() > LONG_BYTES * distinct;
-        return distinct > LONG_SAMPLE && (areLong ? 3 * distinct > rows : 4 * distinct > 3 * rows);
+        return distinct > LONG_SAMPLE && (areLong ? 3 * distinct > present : 4 * distinct > 3 * present);
     }
 
     private int parse(WordParser usual, ComponentWriter into, int at, int count) {
@@ -186,6 +214,7 @@ public final class SliceValues {
             known = new SliceNumbers();
             values.clear();
             rows = 0;
+            nulls = 0;
         }
     }
 

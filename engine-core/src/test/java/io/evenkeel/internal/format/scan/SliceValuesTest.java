@@ -96,4 +96,21 @@ class SliceValuesTest {
         assertThat(largest[0]).isPositive();
         assertThat(open.column(0).isFlat()).isTrue();
     }
+
+    @Test
+    void nullsDoNotCountAsRepeatedStrings() {
+        ScanBatch open = ScanBatch.of(Word.class).orElseThrow();
+        SliceValues values = new SliceValues(slices, Quoting.NONE, row -> null, null, 1);
+        for (int row = 0; row < 40_000; row++) {
+            byte[] bytes = ("w" + row).getBytes(StandardCharsets.UTF_8);
+            slices.pointInto(Arrays.copyOf(bytes, bytes.length + Slices.SLACK));
+            slices.lengths()[0] = bytes.length;
+            slices.lengths()[1] = Slices.ABSENT;
+            open.added(values.write(open.column(0), open.size(), 2));
+            if (open.room() < 2) {
+                open.clear();
+            }
+        }
+        assertThat(open.column(0).takesBytes()).isTrue();
+    }
 }
