@@ -6,6 +6,7 @@ import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.scan.BatchedRows;
 import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.ScanRecords;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.text.LinesOfSplit;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -66,10 +67,10 @@ final class JsonRecords<R> implements ScanRecords<R> {
         return true;
     }
 
-    /** Fills the batch; returns false at the end. Reading a single line opens files and refills the buffer. */
+    /** Fills the batch; returns false at the end. Reading a single line opens files. */
     private boolean fill(ScanBatch rows) throws IOException {
         while (rows.room() > 0) {
-            if (plain != null && lines.isBetweenLines() && plain.read(lines) > 0) {
+            if (plain != null && lines.isBetweenLines() && (plain.read(lines) > 0 || lines.refill(Slices.SLACK))) {
                 continue;
             }
             if (!lines.advance()) {

@@ -210,6 +210,15 @@ final class LineReader implements AutoCloseable {
         return new LinesAhead(buffer, next, (int) Math.min(stop, end - offset), isUtf8);
     }
 
+    /** Reads on if the buffer ends within the next line or its slack, and returns whether it did. The current line becomes invalid. */
+    boolean refill(int slack) {
+        return ending != LineEnding.ANY
+                && hasOwnLine()
+                && limit - next < Math.min(bufferBytes / 2, maxLineBytes)
+                && ahead(slack, false).end() <= next
+                && fillOrFail();
+    }
+
     /** Skips this many of those lines, which end at a buffer index. */
     void stepOver(int count, int stop) {
         next = stop;

@@ -121,6 +121,11 @@ public final class LinesOfSplit implements Closeable {
         return current().ahead(slack, decoder instanceof Utf8Decoder);
     }
 
+    /** Reads more bytes if there are too few for such a line, and returns whether it did. */
+    public boolean refill(int slack) {
+        return current().refill(slack);
+    }
+
     /** Skips this many of those lines, which end at a buffer index; they count as read. */
     public void stepOver(int count, int stop) {
         current().stepOver(count, stop);
