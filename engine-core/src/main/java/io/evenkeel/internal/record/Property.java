@@ -8,6 +8,8 @@ import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -216,6 +218,19 @@ public final class Property {
                     ErrorCode.INVALID_ARGUMENT,
                     "the accessor of " + this + " failed: " + Thrown.textOf(e.getCause() == null ? e : e.getCause()),
                     e);
+        }
+    }
+
+    /** Returns a handle that does what {@link #getDeclared} does. It must be a property of a class. */
+    public MethodHandle getter() {
+        Method getter = members().getter();
+        try {
+            return getter != null
+                    ? MethodHandles.lookup().unreflect(getter)
+                    : MethodHandles.lookup()
+                            .unreflectGetter(Objects.requireNonNull(members().field()));
+        } catch (IllegalAccessException e) {
+            throw new LinkageError(this + " is not accessible", e);
         }
     }
 

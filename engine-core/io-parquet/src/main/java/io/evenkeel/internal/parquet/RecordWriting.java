@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.file.ObjectFields;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import java.util.List;
@@ -7,8 +8,12 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.Type;
 
 /** Writes a record as a group of columns, one for each component. Confined to one thread. */
-record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties)
+record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties, ObjectFields reader)
         implements ColumnWriting {
+
+    RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties) {
+        this(column, columns, properties, new ObjectFields(properties));
+    }
 
     /** Writes all columns but those that are left out. */
     static RecordWriting of(RowClass type, List<String> leftOut, String name, String place, WriteTypes types) {
@@ -32,8 +37,9 @@ record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Propert
 
     @Override
     public void write(Object value, int repetition, int definition, int depth) {
+        reader.load(value);
         for (int i = 0; i < columns.size(); i++) {
-            ColumnWriting.field(columns.get(i), properties.get(i).get(value), repetition, definition, depth);
+            ColumnWriting.field(columns.get(i), reader.get(i), repetition, definition, depth);
         }
     }
 

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.format.file.ObjectFields;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
@@ -103,10 +104,12 @@ sealed interface FieldReader<T> extends Serializable {
         @Override
         public Opened<T> open() {
             List<Property> properties = properties();
+            ObjectFields fields = new ObjectFields(properties);
             return row -> {
+                fields.load(row);
                 @Nullable Object[] values = new Object[properties.size()];
                 for (int i = 0; i < values.length; i++) {
-                    values[i] = properties.get(i).get(row);
+                    values[i] = fields.get(i);
                 }
                 return values;
             };
