@@ -32,6 +32,9 @@ public final class Schema implements Serializable {
 
     private transient volatile @Nullable DerivedSchemas derived;
 
+    /** The columns of the last other schema that was equal, as operators compare the same two for each row. Threads may race. */
+    private transient @Nullable Object lastEqual;
+
     /** A name and a type. Immutable. */
     public record Column(String name, ColumnType type) implements Serializable {
 
@@ -187,7 +190,16 @@ public final class Schema implements Serializable {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Schema that && Arrays.equals(columns, that.columns);
+        if (!(other instanceof Schema that)) {
+            return false;
+        } else if (that.columns == columns || that.columns == lastEqual) {
+            return true;
+        }
+        boolean isEqual = Arrays.equals(columns, that.columns);
+        if (isEqual) {
+            lastEqual = that.columns;
+        }
+        return isEqual;
     }
 
     @Override

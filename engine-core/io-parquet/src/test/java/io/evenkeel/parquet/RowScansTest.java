@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
@@ -121,6 +122,18 @@ final class RowScansTest {
         checkReads(rows, "reads all", row -> row.select("id", "flag".substring(0, 4)));
         checkReads(rows, "reads all", row -> row.select(NAMES));
         checkReads(rows, "reads all", row -> row.get(3));
+        checkReads(
+                rows,
+                "reads id, day\n",
+                row -> row.with("n", ColumnType.LONG, row.getLong("id")).select("n", "day"));
+        checkReads(rows, "reads flag\n", row -> row.with("day", null).select("day", "flag"));
+        checkReads(
+                rows,
+                "reads id\n",
+                row -> row.rename("count", "n").rename("id", "count").get("count"));
+        checkReads(
+                rows, "reads id, count\n", row -> (row.getLong("id") > 9 ? row.with("count", 1L) : row).get("count"));
+        checkReads(rows, "reads all", row -> row.with("count", 1L).rename("id", "key"));
         checkReads(rows, "reads all", row -> row.drop("id").get("country"));
         assertThatThrownBy(() -> rows.map(row -> row.get("nothing")).collect())
                 .hasMessageContaining("the columns are id, count, ratio");
@@ -169,7 +182,29 @@ final class RowScansTest {
         check(session.json(path("json")).records(), rows(NESTED));
     }
 
+    private static void checkGetters(Dataset<Row> rows, List<Row> expected) {
+        LocalDate limit = LocalDate.ofEpochDay(9_000);
+        List<SerializablePredicate<Row>> filters = List.of(
+                row -> row.isNull("country") || row.getString("country").startsWith("Es"),
+                row -> !row.isNull("day") && row.get("day", LocalDate.class).isBefore(limit),
+                row -> !row.isNull("count") && row.getInt("count") > 7 && row.getDouble("count") < 99.5,
+                row -> row.get("flag") != null && row.getBoolean("flag") && row.getLong("id") >= 1_000);
+        for (SerializablePredicate<Row> filter : filters) {
+            assertThat(rows.filter(filter).collect())
+                    .isNotEmpty()
+                    .isEqualTo(session.of(expected).filter(filter).collect());
+        }
+        assertThat(rows.map(row -> Pair.of(row.get("id", Integer.class), row.get("count", Number.class)))
+                        .collect())
+                .isEqualTo(expected.stream()
+                        .map(row -> Pair.of(row.getInt("id"), row.get("count")))
+                        .toList());
+        assertThatThrownBy(rows.filter(row -> row.getLong("count") > 999)::count)
+                .hasMessageContaining("'count' is null");
+    }
+
     private static void check(Dataset<Row> rows, List<Row> expected) {
+        checkGetters(rows, expected);
         assertThat(rows.collect()).isEqualTo(expected);
         Dataset<Pair<String, Long>> sums = rows.filter(row -> !row.isNull("count") && row.getLong("id") % 4 == 0)
                 .aggregateBy(key(row -> row.getString("country")), sumLong(row -> row.getLong("count")), Pair::of);

@@ -206,4 +206,24 @@ class ScanPruningTest {
                 .hasSize(ROWS / 10));
         assertThat(read.rows()).isEqualTo(ROWS);
     }
+
+    @Test
+    void aUnionOfScansIsShuffledWithTheColumnsThatAreRead() {
+        assertPruned(rows -> assertThat(rows.union(rows.filter(row -> row.digit() == 1))
+                        .groupBy(Wide::digit)
+                        .flatMapValues(group -> group)
+                        .map(row -> (long) row.value().digit())
+                        .reduce(Long::sum))
+                .contains(SUM + ROWS / 10));
+    }
+
+    @Test
+    void aFilterOfRowsSkipsRowGroups() {
+        Read read = read(session -> assertThat(ParquetFiles.read(session, path())
+                        .records()
+                        .filter(row -> row.isNull("noise") || row.getInt("digit") > 9)
+                        .collect())
+                .isEmpty());
+        assertThat(read.bytes()).isLessThan(ROWS);
+    }
 }

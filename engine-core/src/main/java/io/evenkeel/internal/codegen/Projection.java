@@ -10,6 +10,7 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -82,8 +83,15 @@ final class Projection {
     private static void findStrings(RowForm form, BitSet strings, BitSet read) {
         if (form instanceof Column column && column.type() == String.class) {
             strings.set(column.number());
-        } else if (form instanceof RowForm.Elements) {
-            read.or(form.columns());
+        } else if (form instanceof RowForm.Elements row) {
+            Schema schema = row.schema();
+            for (int i = 0; i < row.parts().size(); i++) {
+                if (schema != null && row.hasTypedColumn(schema.column(i).name())) {
+                    findStrings(row.parts().get(i), strings, read);
+                } else {
+                    read.or(row.parts().get(i).columns());
+                }
+            }
         } else {
             form.parts().forEach(part -> findStrings(part, strings, read));
         }

@@ -253,6 +253,13 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
+        public boolean hasTypedColumn(String name) {
+            return schema != null
+                    && schema.has(name)
+                    && SchemaRowCode.hasType(parts.get(schema.indexOf(name)), schema.typeOf(name));
+        }
+
+        @Override
         public Elements moved(int by) {
             return new Elements(type, parts.stream().map(part -> part.moved(by)).toList(), schema);
         }
@@ -278,6 +285,11 @@ public sealed interface RowForm extends InputShape {
         @Override
         public @Nullable RowForm part(String accessor) {
             return form.part(accessor);
+        }
+
+        @Override
+        public boolean hasTypedColumn(String name) {
+            return form.hasTypedColumn(name);
         }
 
         @Override

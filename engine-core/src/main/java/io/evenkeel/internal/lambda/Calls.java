@@ -238,7 +238,7 @@ final class Calls {
             Value ofOptional = findings.path == null ? OptionalCalls.call(this, target, arguments) : null;
             return ofOptional != null ? ofOptional : jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
-            return EngineFunctions.onRow(target, arguments, findings, values);
+            return RowCalls.call(target, arguments, findings, values);
         } else if (EngineFunctions.isDeepCopy(target)) {
             return findings.unknown("copies a mutable value", arguments, target.getReturnType());
         } else if (Modifier.isSynchronized(target.getModifiers())) {

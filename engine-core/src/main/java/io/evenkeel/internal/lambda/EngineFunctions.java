@@ -1,6 +1,5 @@
 package io.evenkeel.internal.lambda;
 
-import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.Value.Computed;
@@ -13,28 +12,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /** The engine's own functions that mean more to the analysis than their bytecode shows. Stateless. */
 final class EngineFunctions {
-
-    /** The methods of {@code Row} that read only the column that their first argument names. */
-    private static final Set<String> COLUMN_GETTERS = Set.of(
-            "get",
-            "isNull",
-            "getString",
-            "getDecimal",
-            "getRow",
-            "getList",
-            "getBoolean",
-            "getInt",
-            "getLong",
-            "getDouble");
-
-    /** Those of them that return the column's value unchanged if it has their type. */
-    private static final Set<String> TYPED_GETTERS =
-            Set.of("getString", "getBoolean", "getInt", "getLong", "getDouble");
 
     private EngineFunctions() {}
 
@@ -48,6 +28,12 @@ final class EngineFunctions {
             return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
         }
         if (function instanceof StateFunction state) {
+            Optional<Value> column = state.function() instanceof ElementAt element
+                    ? apply(element, argument, findings, values)
+                    : Optional.empty();
+            if (column.isPresent()) {
+                return column;
+            }
             findings.read(argument, PartsRead.ALL);
             findings.mayThrow();
             return Optional.of(new Computed(state.resultType()));
@@ -85,58 +71,5 @@ final class EngineFunctions {
     /** Returns whether a method makes a deep copy. That reads everything, and following its recursion would use up the budget. */
     static boolean isDeepCopy(Method method) {
         return method.getDeclaringClass() == ValueCopier.class && !Modifier.isStatic(method.getModifiers());
-    }
-
-    /**
-     * Returns the result of a method of {@code Row}, {@code Schema} or {@code ColumnType}. These classes are immutable, and call user
-     * code only to convert from and to the program's objects.
-     */
-    static Value onRow(Method method, List<Value> arguments, Findings findings, ValueOperations values) {
-        if (TYPED_GETTERS.contains(method.getName())
-                && findings.path == null
-                && arguments.get(0) instanceof Input row
-                && arguments.get(1) instanceof Value.Captured name) {
-            Input column = findings.typed(row.part(PartsRead.column((String) name.object()), Object.class));
-            Class<?> result = method.getReturnType();
-            if (column.type() == Primitives.box(result) && !(result.isPrimitive() && findings.isNullable(column))) {
-                return values.convert(column, result);
-            }
-        }
-        boolean isPure = !method.getName().equals("to")
-                && IntStream.range(0, method.getParameterCount())
-                        .allMatch(i -> isInert(
-                                method.getParameterTypes()[i],
-                                arguments.get(arguments.size() - method.getParameterCount() + i)));
-        if (!isPure) {
-            String name = method.getDeclaringClass().getSimpleName() + '.' + method.getName();
-            return findings.unknown("calls " + name, arguments, method.getReturnType());
-        }
-        findings.mayThrow();
-        boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
-        return values.compute(
-                method.getReturnType(),
-                arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
-    }
-
-    /** Records what a method of a row reads of it. Returns false if that may be any column. */
-    private static boolean readsSomeColumns(Method method, List<Value> arguments, Findings findings) {
-        String name = method.getName();
-        if (name.equals("select")) {
-            findings.selects(arguments.get(0));
-            return true;
-        } else if (COLUMN_GETTERS.contains(name) && method.getParameterTypes()[0] == String.class) {
-            findings.read(arguments.get(0), Findings.column(arguments.get(1)));
-            return true;
-        }
-        return name.equals("schema");
-    }
-
-    private static boolean isInert(Class<?> parameter, Value argument) {
-        return parameter == Class.class
-                || JdkCalls.isImmutable(parameter)
-                || ConstantClasses.isRowOrSchema(parameter)
-                || JdkCalls.isImmutable(argument.type())
-                || argument == Special.NULL
-                || (parameter == String[].class && argument instanceof Value.Instance array && array.isLocal());
     }
 }

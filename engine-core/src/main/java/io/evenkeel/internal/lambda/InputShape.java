@@ -28,6 +28,11 @@ public interface InputShape extends ClassScopedCache.Key {
     @Nullable
     InputShape part(String accessor);
 
+    /** Returns whether the values are {@code Row}s with this column, which holds the values of its part without a conversion. */
+    default boolean hasTypedColumn(String name) {
+        return false;
+    }
+
     @Override
     default List<?> keyParts() {
         return List.of(valueType());

@@ -245,7 +245,9 @@ final class MethodInterpreter extends Interpreter<Value> {
                 && HASH_CONVERSION.matcher(format).find()) {
             findings.hashesElements();
         }
-        if (constant instanceof Type || constant instanceof Handle) {
+        if (constant instanceof Type literal && literal.getDescriptor().startsWith("Ljava/")) {
+            return new Value.Captured(ClassFiles.load(literal, owner));
+        } else if (constant instanceof Type || constant instanceof Handle) {
             return Computed.UNKNOWN;
         }
         Class<?> type = Primitives.unbox(constant.getClass());

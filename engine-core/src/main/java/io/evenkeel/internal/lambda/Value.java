@@ -1,7 +1,10 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.record.Row;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +88,33 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public int weight() {
             return 1 + parts.stream().mapToInt(Value::weight).sum();
+        }
+    }
+
+    /**
+     * A {@code Row} that has the values of another one, except in one column.
+     *
+     * @param former the name that the column has in the other row; null if its value is new, and already counts as read
+     */
+    record ChangedRow(Value row, String column, @Nullable String former) implements Value {
+        @Override
+        public Class<?> type() {
+            return Row.class;
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            Map<String, PartsRead> parts = new HashMap<>(ofThis.parts());
+            PartsRead ofColumn = parts.remove(PartsRead.column(column));
+            if (ofColumn != null && former != null) {
+                parts.merge(PartsRead.column(former), ofColumn, PartsRead::and);
+            }
+            return row.reads(new PartsRead(ofThis.isAll(), parts));
+        }
+
+        @Override
+        public int weight() {
+            return 1 + row.weight();
         }
     }
 
@@ -173,7 +203,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     }
 
     /**
-     * The function object, an object that it holds, or a string constant; on a {@link PredicatePath} any constant.
+     * The function object, an object that it holds, or a string or class constant; on a {@link PredicatePath} any constant.
      * Compared by identity, so that no user code runs.
      */
     record Captured(Object object) implements Value {

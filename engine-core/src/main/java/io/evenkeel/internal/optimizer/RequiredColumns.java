@@ -3,6 +3,7 @@ package io.evenkeel.internal.optimizer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.TopOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -48,6 +49,9 @@ final class RequiredColumns {
     static Map<PlanNode, SerializableFunction<Object, Object>> of(
             PlanNode root, @Nullable List<SerializableFunction<Object, Object>> readers) {
         List<PlanNode> nodes = PlanOrder.of(root);
+        if (nodes.size() > MAX_NODES) {
+            return Map.of();
+        }
         Map<PlanNode, ScannedRows> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
             if (node instanceof ExchangeNode exchange && keepsValues(exchange)) {
@@ -57,7 +61,7 @@ final class RequiredColumns {
             }
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
-        if (!whole.isEmpty() && nodes.size() <= MAX_NODES) {
+        if (!whole.isEmpty()) {
             Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
             whole.forEach((node, rows) -> {
                 PartsRead ofNode = read.getOrDefault(node, PartsRead.ALL);
@@ -82,23 +86,29 @@ final class RequiredColumns {
                 .flatMap(RequiredColumns::records);
     }
 
-    /** Returns the rows of the source if a node returns file records, at most limited, or filtered by pure predicates. */
+    /**
+     * Returns the rows of the sources if a node returns file records of one type, at most limited, united, or filtered by pure
+     * predicates.
+     */
     private static Optional<ScannedRows> records(PlanNode node) {
         List<Object> predicates = new ArrayList<>();
-        PlanNode at = node;
-        while (at instanceof PipeNode || at instanceof CacheNode) {
-            if (at instanceof PipeNode pipe) {
-                if (!pipe.operator().forwardsRows()) {
-                    return Optional.empty();
-                }
+        List<RowSource<?>> sources = new ArrayList<>();
+        for (PlanNode at : PlanOrder.of(node, next -> forwardsRows(next) ? next.inputs() : List.of())) {
+            if (at instanceof SourceNode source) {
+                sources.add(source.source());
+            } else if (!forwardsRows(at)) {
+                return Optional.empty();
+            } else if (at instanceof PipeNode pipe) {
                 pipe.operator().rowFunction().ifPresent(predicates::add);
             }
-            at = at.inputs().get(0);
         }
-        return at instanceof SourceNode source
-                ? ScannedRows.of(source.source())
-                        .filter(rows -> predicates.stream().allMatch(rows.reads()::isPure))
-                : Optional.empty();
+        return ScannedRows.ofAll(sources).filter(rows -> predicates.stream().allMatch(rows.reads()::isPure));
+    }
+
+    private static boolean forwardsRows(PlanNode node) {
+        return node instanceof PipeNode pipe
+                ? pipe.operator().forwardsRows()
+                : node instanceof CacheNode || node instanceof UnionNode;
     }
 
     /** Returns what the functions read; everything for null. */

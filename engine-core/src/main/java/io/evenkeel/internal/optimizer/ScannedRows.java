@@ -55,6 +55,18 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
         return new ScannedRows(schema.names(), new ComponentReads(form, ColumnRules.DEFAULT), true);
     }
 
+    /** Returns the rows of some sources; empty unless all have the same class or schema, and can be pruned. */
+    static Optional<ScannedRows> ofAll(List<RowSource<?>> sources) {
+        return sources.stream()
+                .findFirst()
+                .filter(first -> sources.stream()
+                        .skip(1)
+                        .allMatch(other -> other.schema().equals(first.schema())
+                                && other.recordClass().equals(first.recordClass())
+                                && of(other).isPresent()))
+                .flatMap(ScannedRows::of);
+    }
+
     /** Returns the identity function that declares these parts as the only ones read; empty if all columns are. */
     Optional<SerializableFunction<Object, Object>> selection(PartsRead read) {
         if (!haveSchema) {

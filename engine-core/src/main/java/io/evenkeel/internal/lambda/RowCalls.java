@@ -1,0 +1,126 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.record.Row;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Models the methods of {@code Row}, {@code Schema} and {@code ColumnType}. These classes are immutable, and call user code only to
+ * convert from and to the program's objects. Stateless.
+ */
+final class RowCalls {
+    /** The methods of {@code Row} that read only the column that their first argument names. */
+    private static final Set<String> COLUMN_GETTERS = Set.of(
+            "get",
+            "isNull",
+            "getString",
+            "getDecimal",
+            "getRow",
+            "getList",
+            "getBoolean",
+            "getInt",
+            "getLong",
+            "getDouble");
+
+    private RowCalls() {}
+
+    /** Interprets a call whose target is a method of one of these classes. */
+    static Value call(Method method, List<Value> arguments, Findings findings, ValueOperations values) {
+        Value column = isGetter(method) ? typedColumn(method, arguments, findings, values) : null;
+        if (column != null) {
+            return column;
+        }
+        boolean isPure = !method.getName().equals("to")
+                && IntStream.range(0, method.getParameterCount())
+                        .allMatch(i -> isInert(
+                                method.getParameterTypes()[i],
+                                arguments.get(arguments.size() - method.getParameterCount() + i)));
+        if (!isPure) {
+            String name = method.getDeclaringClass().getSimpleName() + '.' + method.getName();
+            return findings.unknown("calls " + name, arguments, method.getReturnType());
+        }
+        findings.mayThrow();
+        Value changed = method.getDeclaringClass() == Row.class ? changedRow(method.getName(), arguments) : null;
+        if (changed != null) {
+            arguments.subList(1, arguments.size()).forEach(findings::consume);
+            return values.bounded(changed);
+        }
+        boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
+        return values.compute(
+                method.getReturnType(),
+                arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
+    }
+
+    private static boolean isGetter(Method method) {
+        return method.getDeclaringClass() == Row.class
+                && COLUMN_GETTERS.contains(method.getName())
+                && method.getParameterTypes()[0] == String.class;
+    }
+
+    /** Returns the result of a getter that neither converts its column nor can fail; otherwise null. */
+    private static @Nullable Value typedColumn(
+            Method method, List<Value> arguments, Findings findings, ValueOperations values) {
+        String name = constant(arguments.get(1), String.class);
+        if (name == null || !(arguments.get(0) instanceof Input row)) {
+            return null;
+        }
+        InputShape shape = findings.shapeOf(row);
+        if (shape == null || !shape.hasTypedColumn(name)) {
+            return null;
+        }
+        Input column = findings.typed(row.part(PartsRead.column(name), Object.class));
+        if (method.getName().equals("isNull")) {
+            findings.inspect(column);
+            return findings.captured(findings.isNullable(column), boolean.class); // a constant only on a path
+        }
+        boolean namesClass = method.getName().equals("get") && method.getParameterCount() == 2;
+        Class<?> result = namesClass ? constant(arguments.get(2), Class.class) : method.getReturnType();
+        boolean isUnchanged = result != null
+                && (result.isPrimitive()
+                        ? !namesClass && column.type() == Primitives.box(result) && !findings.isNullable(column)
+                        : result.isAssignableFrom(column.type()));
+        return isUnchanged ? values.convert(column, method.getReturnType()) : null;
+    }
+
+    /** Returns the result of {@code with} or {@code rename} for constant names; otherwise null. */
+    private static @Nullable Value changedRow(String method, List<Value> arguments) {
+        boolean renames = method.equals("rename");
+        String column = renames || method.equals("with") ? constant(arguments.get(1), String.class) : null;
+        String newName = renames ? constant(arguments.get(2), String.class) : column;
+        return column == null || newName == null
+                ? null
+                : new Value.ChangedRow(arguments.get(0), newName, renames ? column : null);
+    }
+
+    private static <T> @Nullable T constant(Value value, Class<T> type) {
+        return value instanceof Value.Captured known && known.type() == type ? type.cast(known.object()) : null;
+    }
+
+    /** Records what a method of a row reads of it. Returns false if that may be any column. */
+    private static boolean readsSomeColumns(Method method, List<Value> arguments, Findings findings) {
+        String name = method.getName();
+        if (name.equals("select")) {
+            findings.selects(arguments.get(0));
+            return true;
+        } else if (isGetter(method)) {
+            findings.read(arguments.get(0), Findings.column(arguments.get(1)));
+            return true;
+        }
+        return name.equals("schema");
+    }
+
+    private static boolean isInert(Class<?> parameter, Value argument) {
+        return parameter == Class.class
+                || JdkCalls.isImmutable(parameter)
+                || ConstantClasses.isRowOrSchema(parameter)
+                || JdkCalls.isImmutable(argument.type())
+                || argument == Special.NULL
+                || (parameter == String[].class && argument instanceof Value.Instance array && array.isLocal());
+    }
+}
