@@ -25,6 +25,7 @@ public final class RowProjection {
     private final SerializableFunction<Object, Object> function;
     private final @Nullable ComputedColumns computed;
     private VectorWriter @Nullable [] writers;
+    private @Nullable MemoizedColumns memo;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
     private @Nullable RowAssembler assembler;
@@ -95,8 +96,15 @@ public final class RowProjection {
         }
         Vector[] columns = rows.columns();
         if (computed != null) {
-            writers = writers == null ? computed.newWriters(columns.length) : writers;
-            columns = computed.compute(columns, rows.end(), positions, count, writers);
+            if (writers == null) {
+                writers = computed.newWriters(columns.length);
+                memo = MemoizedColumns.of(rows, computed).orElse(null);
+            }
+            columns = memo == null ? null : memo.compute(columns, rows.end(), positions, count, writers);
+            if (columns == null) {
+                memo = null;
+                columns = computed.compute(rows.columns(), rows.end(), positions, count, writers);
+            }
         }
         boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);

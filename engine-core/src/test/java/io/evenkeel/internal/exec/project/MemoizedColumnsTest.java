@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -135,5 +139,26 @@ final class MemoizedColumnsTest {
         assertThatThrownBy(() ->
                         check(sales(5, id -> 0), sale -> Pair.of(sale.shop().trim(), 1)))
                 .hasRootCauseInstanceOf(NullPointerException.class);
+    }
+
+    @Test
+    void aKeyFunctionSharesItsStringsBetweenRows() throws Exception {
+        List<Sale> sales = sales(6, id -> 20_000);
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        for (Sale sale : sales) {
+            builder.add(sale);
+        }
+        ColumnRows rows = new CachedBatch.Reader().open(builder.finish().get(0));
+        SerializableFunction<Object, Object> key = sale -> Pair.of(((Sale) sale).id(), "m" + month((Sale) sale));
+        Batch keys = new Batch(RowType.of(TestBatches.CODECS.forValue(key.apply(sales.get(0)))));
+        int[] odd = IntStream.range(0, rows.size() / 2).map(row -> 2 * row + 1).toArray();
+
+        assertThat(RowProjection.of(rows, key).orElseThrow().projectKeys(rows, odd, odd.length, keys))
+                .isTrue();
+
+        for (int row = 0; row < odd.length; row++) {
+            assertThat(keys.value(row)).isEqualTo(key.apply(sales.get(odd[row])));
+        }
+        assertThat(keys.column(keys.columns() - 1).dictionary().size()).isBetween(2, 20);
     }
 }
