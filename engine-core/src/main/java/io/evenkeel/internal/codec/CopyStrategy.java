@@ -62,6 +62,8 @@ record CopyStrategy(
             LongSummaryStatistics.class,
             DoubleSummaryStatistics.class);
 
+    private static final int MAX_RECORD_DEPTH = 4;
+
     private static final ClassValue<CopyStrategy> STRATEGIES = new ClassValue<>() {
         @Override
         protected CopyStrategy computeValue(Class<?> type) {
@@ -106,7 +108,8 @@ record CopyStrategy(
             boolean isCopyable = COPIED_BY_METHODS.contains(type) || Serializable.class.isAssignableFrom(type);
             return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.UNCOPYABLE);
         }
-        if (fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers()) && isImmutable(field.getType()))) {
+        if (fields.stream()
+                .allMatch(field -> Modifier.isFinal(field.getModifiers()) && isDeeplyImmutable(field.getType(), 0))) {
             return new CopyStrategy(Kind.SHARED, fields, null, null);
         }
         return type.isRecord()
@@ -135,6 +138,15 @@ record CopyStrategy(
                         .filter(instruction -> instruction.getOpcode() == Opcodes.ARETURN)
                         .allMatch(exit -> exit.getPrevious() instanceof VarInsnNode load && load.var == 0))
                 .isPresent();
+    }
+
+    /** Follows records, which have no subclasses. The limit ends the search in one that contains itself. */
+    private static boolean isDeeplyImmutable(Class<?> type, int depth) {
+        return isImmutable(type)
+                || (type.isRecord()
+                        && depth < MAX_RECORD_DEPTH
+                        && instanceFields(type).stream()
+                                .allMatch(field -> isDeeplyImmutable(field.getType(), depth + 1)));
     }
 
     private static boolean isImmutable(Class<?> type) {

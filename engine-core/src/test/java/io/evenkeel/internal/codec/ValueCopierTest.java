@@ -249,4 +249,20 @@ class ValueCopierTest {
             assertThat(pair.value().hash).isEqualTo(7);
         });
     }
+
+    record Street(String name) {}
+
+    record Postal(int code, Street street) {}
+
+    record Draft(StringBuilder text) {}
+
+    record Letter(Postal to, Draft draft) {}
+
+    @Test
+    void nestedRecordsAreSharedOnlyIfAllTheirPartsAreImmutable() {
+        Letter letter = new Letter(new Postal(1, new Street("a")), new Draft(new StringBuilder("b")));
+        Letter copy = ValueCopier.copy(letter);
+        assertThat(copy.to()).isSameAs(letter.to());
+        assertThat(copy.draft().text()).isNotSameAs(letter.draft().text()).hasToString("b");
+    }
 }
