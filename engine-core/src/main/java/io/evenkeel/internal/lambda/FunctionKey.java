@@ -3,17 +3,23 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Schema;
 import io.evenkeel.stats.Accumulator;
 import io.evenkeel.stats.DoubleAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
+import java.math.MathContext;
 import java.net.URI;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +34,10 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
 
     /** A key is built and compared whenever a pipeline is planned, and caches of generated code retain its values. */
     public static final int MAX_VALUES = 10_000;
+
+    /** Immutable classes with value equality that configure a computation. */
+    private static final Set<Class<?>> CONSTANTS =
+            Set.of(Class.class, Locale.class, MathContext.class, Schema.class, ColumnType.class);
 
     /** Returns the key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
@@ -107,12 +117,10 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
     }
 
     private static boolean hold(@Nullable Object value, List<Object> held, Walk walk) {
-        if (value == null || walk.left-- == 0) {
+        if (walk.left-- == 0) {
             return false;
-        }
-        if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?> || value instanceof Class<?>) {
-            // URIs are equal although their strings differ in case
-            held.add(value instanceof URI uri ? List.of(uri, uri.toString()) : value);
+        } else if (value == null || isConstant(value)) {
+            held.add(comparable(value));
             return true;
         } else if (ConstantClasses.isHolder(value.getClass())) {
             held.add(value.getClass());
@@ -132,6 +140,21 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         Optional<FunctionKey> function = value instanceof Serializable ? of(value, walk) : Optional.empty();
         function.ifPresent(held::add);
         return function.isPresent();
+    }
+
+    private static boolean isConstant(Object value) {
+        return ConstantClasses.isValue(value.getClass())
+                || value instanceof Enum<?>
+                || value instanceof ZoneId
+                || CONSTANTS.contains(value.getClass());
+    }
+
+    /** Returns an object that is equal exactly for constants that a function cannot tell apart. */
+    private static Object comparable(@Nullable Object constant) {
+        if (constant instanceof URI uri) {
+            return List.of(uri, uri.toString()); // URIs are equal although their strings differ in case
+        }
+        return constant == null ? Value.Special.NULL : constant;
     }
 
     private static boolean holdAll(Collection<?> values, List<Object> held, Walk walk) {

@@ -15,7 +15,6 @@ import java.lang.reflect.Modifier;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,8 +41,7 @@ final class JdkCalls {
     private interface ImmutableCollection {}
 
     /** Immutable classes beyond {@link ConstantClasses}. */
-    private static final Set<Class<?>> IMMUTABLE =
-            Set.of(ZoneId.class, ZoneOffset.class, DateTimeFormatter.class, MathContext.class, Pattern.class);
+    private static final Set<Class<?>> IMMUTABLE = Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class);
 
     /** Those of them whose hash code is, or includes, an identity hash code. */
     private static final Set<Class<?>> HASHED_BY_IDENTITY =
@@ -92,6 +90,7 @@ final class JdkCalls {
                 || ConstantClasses.isValue(type)
                 || IMMUTABLE.contains(type)
                 || type == Locale.class
+                || ZoneId.class.isAssignableFrom(type) // only the JDK can extend it
                 || (type.isEnum()
                         && (ClassFiles.isJdk(type)
                                 ? type.getName().startsWith("java.time.") || type == RoundingMode.class

@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
+import io.evenkeel.internal.exec.project.PushListener;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowText;
@@ -96,7 +97,8 @@ final class LastRow {
         }
     }
 
-    private void keep(Object failed, boolean isOfPartial) {
+    /** Records the row of a failure, unless one is known. */
+    void keep(Object failed, boolean isOfPartial) {
         if (!isKnown) {
             isKnown = true;
             row = failed;
@@ -104,9 +106,15 @@ final class LastRow {
         }
     }
 
-    private static final class Counter {
+    private static final class Counter implements PushListener {
         long vectorized;
         long rowWise;
+
+        @Override
+        public boolean pushed(int rows, boolean wantsMore) {
+            rowWise += rows;
+            return wantsMore;
+        }
     }
 
     /** Watched rows. They tick a pacer when they are pushed, which spares a split point a wrapper of its own. */
@@ -195,9 +203,9 @@ final class LastRow {
         public int acceptAll(ColumnRows next) throws Exception {
             try {
                 long before = counter.rowWise;
-                int taken = sink.acceptAll(next.under(rules, sink).onPush(pushed -> counter.rowWise += pushed));
+                int taken = pacer.offer(next.under(rules, sink).onPush(counter), sink);
                 counter.vectorized += (taken < 0 ? ~taken : taken) - (counter.rowWise - before);
-                return pacer.tickBatch(taken);
+                return taken;
             } catch (FailedRowException e) {
                 keep(next.row(e), arePartial);
                 throw e.reason();

@@ -54,7 +54,7 @@ public record PacedRows(Records<Object> rows, RowPacer pacer) implements Records
 
         @Override
         public int acceptAll(ColumnRows batch) throws Exception {
-            return pacer.tickBatch(sink.acceptAll(batch));
+            return pacer.offer(batch, sink);
         }
 
         @Override

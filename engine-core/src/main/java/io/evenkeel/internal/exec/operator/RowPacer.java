@@ -1,5 +1,8 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.PushListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +46,26 @@ public final class RowPacer {
         return countdown > 0 || check();
     }
 
-    /** Counts the rows that {@link ColumnSink#acceptAll} consumed, and returns its result with a pause applied. */
-    public int tickBatch(int taken) {
-        return taken <= 0 || tick(taken) ? taken : ~taken;
+    /**
+     * Offers a batch to a sink, and returns the result of {@link ColumnSink#acceptAll} with a pause applied. Rows that the sink takes
+     * one at a time can be paused within the batch.
+     */
+    public int offer(ColumnRows batch, ColumnSink sink) throws Exception {
+        PushListener upstream = batch.pushListener();
+        long start = rows();
+        int taken = sink.acceptAll(batch.onPush(new PushListener() {
+            @Override
+            public boolean pushed(int rows, boolean wantsMore) {
+                return upstream.pushed(rows, wantsMore && tick(rows));
+            }
+
+            @Override
+            public int rowsAtATime() {
+                return Math.min(countdown, upstream.rowsAtATime());
+            }
+        }));
+        int uncounted = taken - (int) (rows() - start);
+        return uncounted <= 0 || tick(uncounted) ? taken : ~taken;
     }
 
     public long rows() {

@@ -18,7 +18,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,8 +53,7 @@ public final class ColumnRows {
     /** Creates the rows after the steps with the components that the sink reads; null if they are mapped. */
     private final @Nullable RowAssembler assembler;
 
-    /** Receives the number of rows that {@link #push} passed on one at a time. */
-    private final IntConsumer pushed;
+    private final PushListener listener;
 
     /**
      * Creates the rows of a source, without steps.
@@ -63,7 +61,7 @@ public final class ColumnRows {
      * @param known the columns that were read, or null for all
      */
     public ColumnRows(RecordLoops source, Vector[] columns, int size, @Nullable BitSet known) {
-        this(source, known, columns, 0, size, List.of(), source, source.assembler(), count -> {});
+        this(source, known, columns, 0, size, List.of(), source, source.assembler(), PushListener.NONE);
     }
 
     private ColumnRows(
@@ -75,7 +73,7 @@ public final class ColumnRows {
             List<RowWork.Step> steps,
             @Nullable RecordLoops rows,
             @Nullable RowAssembler assembler,
-            IntConsumer pushed) {
+            PushListener listener) {
         this.assembler = assembler;
         this.source = source;
         this.known = known;
@@ -84,7 +82,7 @@ public final class ColumnRows {
         this.end = end;
         this.steps = steps;
         this.rows = rows;
-        this.pushed = pushed;
+        this.listener = listener;
     }
 
     /** Returns the steps that are still to be applied to each row. */
@@ -111,7 +109,7 @@ public final class ColumnRows {
     /** Returns the same positions with other steps and another form. The columns begin with the present ones. */
     ColumnRows with(Vector[] extended, List<RowWork.Step> others, @Nullable RecordLoops given) {
         return new ColumnRows(
-                source, known, extended, from, end, others, given, given == null ? null : given.assembler(), pushed);
+                source, known, extended, from, end, others, given, given == null ? null : given.assembler(), listener);
     }
 
     /** Returns these rows, which come straight from a scan, cache or shuffle, as a sink gets them under other rules. */
@@ -126,7 +124,7 @@ public final class ColumnRows {
         if (read != null) {
             ColumnRules.poison(loops.form(), read, ruled);
         }
-        return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.assembler(), pushed);
+        return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.assembler(), listener);
     }
 
     /** Returns a copy of the rows of a source at some positions. The dictionaries are shared. */
@@ -149,8 +147,12 @@ public final class ColumnRows {
     }
 
     /** Returns the same rows, with a listener for how many of them fall back to being passed on one at a time. */
-    public ColumnRows onPush(IntConsumer listener) {
+    public ColumnRows onPush(PushListener listener) {
         return new ColumnRows(source, known, columns, from, end, steps, rows, assembler, listener);
+    }
+
+    public PushListener pushListener() {
+        return listener;
     }
 
     /** Returns the number of rows before the steps are applied. */
@@ -165,7 +167,7 @@ public final class ColumnRows {
      */
     public int offer(int position, ColumnSink sink) throws Exception {
         int taken =
-                sink.acceptAll(new ColumnRows(source, known, columns, position, end, steps, rows, assembler, pushed));
+                sink.acceptAll(new ColumnRows(source, known, columns, position, end, steps, rows, assembler, listener));
         return taken < 0 ? ~(position + ~taken) : position + taken;
     }
 
@@ -187,15 +189,25 @@ public final class ColumnRows {
         Optional<WorkLoops> loops = steps instanceof PendingSteps pending
                 ? pending.loops(source, assembler)
                 : steps.isEmpty() ? Optional.empty() : source.steps(steps, assembler);
-        if (loops.isEmpty()) {
-            return 0;
+        return loops.isEmpty() ? 0 : pushRanges((start, to) -> loops.get().push(columns, start, to, sink));
+    }
+
+    /** Passes the rows between two positions to a sink. Returns the position after the last, or its complement if it wants no more. */
+    @FunctionalInterface
+    interface RangePusher {
+        int push(int start, int to) throws FailedRowException;
+    }
+
+    /** Pushes the rows until the sink or the listener wants no more, and returns what {@link ColumnSink#acceptAll} does. */
+    int pushRanges(RangePusher pusher) throws FailedRowException {
+        for (int start = from, next; start < end; start = next) {
+            int reached = pusher.push(start, start + Math.min(prefetch(start) - start, listener.rowsAtATime()));
+            next = reached < 0 ? ~reached : reached;
+            if (!listener.pushed(next - start, reached >= 0)) {
+                return ~(next - from);
+            }
         }
-        int reached = from;
-        while (reached >= 0 && reached < end) {
-            reached = loops.get().push(columns, reached, prefetch(reached), sink);
-        }
-        pushed.accept((reached < 0 ? ~reached : reached) - from);
-        return reached < 0 ? ~(~reached - from) : reached - from;
+        return size();
     }
 
     /** Prefetches the values of the next rows that are in large dictionaries, and returns the position after these rows. */
@@ -212,7 +224,7 @@ public final class ColumnRows {
     public ColumnRows of(@Nullable BitSet read) {
         return read == null || rows == null
                 ? this
-                : new ColumnRows(source, known, columns, from, end, steps, rows, rows.assembler(read), pushed);
+                : new ColumnRows(source, known, columns, from, end, steps, rows, rows.assembler(read), listener);
     }
 
     /** Returns the analysis of functions on these rows. */

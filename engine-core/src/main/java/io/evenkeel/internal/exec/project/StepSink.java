@@ -30,9 +30,13 @@ public abstract sealed class StepSink implements ColumnSink {
 
     private @Nullable ComputedStep computing;
     private @Nullable Prefilter prefilter;
+    private @Nullable RowWiseFilter rowWiseFilter;
 
-    /** Whether it is a filter that may change a bean, so that the next sink must get the same object. */
-    private boolean mayChangeBeans;
+    /**
+     * Whether the pending steps end before this one, which then gets single rows: it is a filter that may change a bean, so that
+     * the next sink must get the same object, or their loop cannot hold it.
+     */
+    private boolean takesSingleRows;
 
     /** The pending steps including this one. */
     private List<RowWork.Step> after = List.of();
@@ -56,8 +60,10 @@ public abstract sealed class StepSink implements ColumnSink {
             last = columns;
             add(columns);
         }
-        if (mayChangeBeans) {
+        if (takesSingleRows) {
             return columns.push(this);
+        } else if (rowWiseFilter != null && rowWiseFilter.isSelective()) {
+            return rowWiseFilter.push(columns, next);
         }
         ColumnRows computed = computing == null ? null : computing.apply(columns);
         if (computed != null) {
@@ -76,7 +82,7 @@ public abstract sealed class StepSink implements ColumnSink {
     private void add(ColumnRows columns) {
         RecordLoops rows = columns.rows();
         SerializableFunction<Object, Object> function = step.function();
-        mayChangeBeans = function == null
+        takesSingleRows = function == null
                 && rows != null
                 && rows.form().beans().findAny().isPresent()
                 && !step.on(rows).isPure();
@@ -95,6 +101,11 @@ public abstract sealed class StepSink implements ColumnSink {
         all.add(step.on(rows));
         after = new PendingSteps(StepFusion.fitting(all));
         given = function == null ? rows : null;
+        boolean hasLoop = RowWork.ofSteps(after).identity().isPresent();
+        takesSingleRows |= !hasLoop && computing == null && !columns.steps().isEmpty();
+        rowWiseFilter = hasLoop || takesSingleRows || condition == null
+                ? null
+                : RowWiseFilter.of(columns, condition).orElse(null);
     }
 
     @Override

@@ -106,7 +106,7 @@ final class CsvRecords<R> implements ScanRecords<R>, Divisible {
         if (batches != null) {
             @SuppressWarnings("unchecked") // the rows are records of the mapper's class
             Sink<Object> any = (Sink<Object>) sink;
-            if (!batches.push(any, this::fill)) {
+            if (!batches.pushAllToColumnSink(any, this::fill)) {
                 return false;
             }
         }

@@ -211,7 +211,7 @@ public final class ScanFilter {
 
         @Override
         public boolean accept(Object row) {
-            throw new IllegalStateException("pure filters pass on batches");
+            return false; // no loop can hold the filters, so all rows stay selected
         }
     }
 }
