@@ -7,7 +7,9 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,8 @@ public final class RowValues {
 
     private long numberedKeyBytes;
     private int combined;
+    private boolean hadMutable;
+    private long addedBytes;
     private long[] scratch = {};
     public int size;
     int integerKeys;
@@ -111,6 +115,8 @@ public final class RowValues {
     /** Removes all rows. */
     public void clear() {
         size = 0;
+        combined = 0;
+        addedBytes = 0;
         integerKeys = 0;
         longKeys = 0;
 
@@ -170,6 +176,7 @@ public final class RowValues {
         for (int input = 1; input < inputs.length; input++) {
             add(input, value);
         }
+        positions[size] = size;
         size++;
     }
 
@@ -182,8 +189,30 @@ public final class RowValues {
         } else if (kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND) {
             addDouble(index, kind, (Double) taken);
         } else if (kind != RowWork.Kind.CALLED) {
+            long bytes = ImmutableSizes.of(taken);
+            hadMutable |= bytes == ImmutableSizes.UNKNOWN;
+            addedBytes += Math.max(0, bytes);
             putOther(index, size, taken);
         }
+    }
+
+    /** Returns whether {@link #add} has ever stored an object that may be mutable. */
+    public boolean hadMutable() {
+        return hadMutable;
+    }
+
+    /** Returns the size of the immutable objects that it has stored for the current rows. */
+    public long addedBytes() {
+        return addedBytes;
+    }
+
+    /** Returns the input of a row that is an object, or a list if there are several, for messages. */
+    public @Nullable Object objects(int row) {
+        List<@Nullable Object> objects = IntStream.range(0, inputs.length)
+                .filter(input -> hasOthers(input) || inputs[input].kind() == RowWork.Kind.LONG)
+                .<@Nullable Object>mapToObj(input -> value(input, row))
+                .toList();
+        return objects.size() == 1 ? objects.get(0) : objects;
     }
 
     private void addDouble(int index, RowWork.Kind kind, Double number) {

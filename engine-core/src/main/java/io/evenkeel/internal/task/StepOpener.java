@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.exec.merge.ConcatenatedParts;
 import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.internal.exec.merge.ReplayableRows;
+import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.StoredSource;
@@ -254,7 +255,7 @@ final class StepOpener implements Closeable {
     }
 
     private record Renumbered(TaskRun task, PartitionIndex partition)
-            implements TaskContext, ScanMemory, RoutingChecksum {
+            implements TaskContext, ScanMemory, RoutingChecksum, FailureReport {
 
         @Override
         public void addToChecksum(long term) {
@@ -294,6 +295,11 @@ final class StepOpener implements Closeable {
         @Override
         public LongPredicate newScanAccount() {
             return task.newScanAccount();
+        }
+
+        @Override
+        public void failedAt(Object row) {
+            FailureReport.of(task).failedAt(row);
         }
 
         @Override

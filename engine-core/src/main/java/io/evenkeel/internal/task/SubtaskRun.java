@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.exchange.ExchangeWriter;
 import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.exchange.KeyTracker;
 import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.exec.operator.InputSlice;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.memory.MemoryManager;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * One thread of a split task. It runs a {@link SubtaskPlan} on slice after slice, with its own copy of the program, and
  * emits for each slice rows, shuffle batches or an answer, and then an {@link End}. Confined to its thread.
  */
-final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
+final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext, FailureReport {
 
     private static final int CHUNK_ROWS = 1 << 8;
     private static final long CHUNK_BYTES = 1 << 15;
@@ -86,11 +87,13 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
     private final ObjectSizes sizes = new ObjectSizes();
     private @Nullable OpenedProgram opened;
     private TaskCounters counters = new TaskCounters();
+    private LastRow lastRow;
 
     SubtaskRun(Parent task, ExecutorServices services, SubtaskPlan plan) {
         this.task = task;
         this.services = services;
         this.plan = plan;
+        this.lastRow = new LastRow(services.columnRules());
     }
 
     @Override
@@ -100,7 +103,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
         OpenedProgram copy = opened != null && opened.startAgain() ? opened : task.copyOfProgram();
         opened = copy;
         counters = new TaskCounters();
-        LastRow lastRow = new LastRow(services.columnRules());
+        lastRow = new LastRow(services.columnRules());
         meter.runs();
         try {
             PipedRows piped = new PipedRows(lastRow.watch((Records<Object>) slice.open(this)), lastRow);
@@ -120,11 +123,11 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
                 }
             }
         } finally {
-            output.emit(end(copy, meter, lastRow), 0);
+            output.emit(end(copy, meter), 0);
         }
     }
 
-    private End end(OpenedProgram copy, TaskMeter meter, LastRow lastRow) {
+    private End end(OpenedProgram copy, TaskMeter meter) {
         Map<AccumulatorId, Object> added = new HashMap<>();
         Map<AccumulatorId, Long> numbers = new HashMap<>();
         for (Accumulator accumulator : copy.accumulators()) {
@@ -232,6 +235,11 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
     @Override
     public void checkCancelled() {
         task.checkSubtaskCancelled();
+    }
+
+    @Override
+    public void failedAt(Object row) {
+        lastRow.keep(row, false);
     }
 
     @Override

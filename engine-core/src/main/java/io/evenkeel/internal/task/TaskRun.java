@@ -15,6 +15,7 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.error.Interrupts;
 import io.evenkeel.internal.exec.broadcast.TaskBroadcasts;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.exec.result.Answers;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.memory.ScanMemory;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Runs on one thread; {@link #cancel} and {@link #interruptIfRunning} may be called from any.
  */
-public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
+public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, FailureReport {
 
     /**
      * Output sizes of at least this are stored exactly; smaller ones as an average, unless they are outliers. Large
@@ -413,6 +414,11 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
     @Override
     public void addToChecksum(long term) {
         routingChecksum += term;
+    }
+
+    @Override
+    public void failedAt(Object row) {
+        lastRow.keep(row, false);
     }
 
     @Override

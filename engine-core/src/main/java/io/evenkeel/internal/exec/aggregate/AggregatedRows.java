@@ -53,7 +53,7 @@ public final class AggregatedRows implements Records<Object> {
             throws Exception {
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context);
         try {
-            AggregationInput input = new AggregationInput(aggregation, key, value, combiner, context.codecs());
+            AggregationInput input = new AggregationInput(aggregation, key, value, combiner, context);
             try (rows) {
                 rows.forEachRemaining(input);
             }

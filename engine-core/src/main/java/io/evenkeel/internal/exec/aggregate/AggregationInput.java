@@ -17,23 +17,32 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.record.Pair;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the key and value functions to rows and passes the results to a {@link HashAggregation}. Confined to the
  * task's thread.
  *
- * <p>Columnar rows are evaluated a batch at a time. Single rows are buffered into batches if the combiner takes only
- * primitives from them. Otherwise each is aggregated before the next one is read: its value may be a reused object, and
- * a failure of the user's combiner must be reported with its own input row. Keys are not buffered either while the
- * table finds their objects faster than they are encoded.
+ * <p>Columnar rows are evaluated a batch at a time. Single rows are buffered into batches, whose cache misses overlap,
+ * if the combiner takes only primitives from them. Once the table has outgrown the CPU cache, they also are if the combiner is
+ * pure and takes immutable values. Its failure is then reported with the key and those values, because the input row is gone.
+ * Any other row is aggregated before the next one is read. So are all while the table finds the objects of their keys faster than
+ * these are encoded.
  */
 class AggregationInput implements ColumnSink {
 
     /** The number of rows per batch, small enough for the intermediate arrays to stay in the CPU cache. */
     private static final int BATCH_ROWS = 1 << 11;
+
+    /** The limit for the objects of buffered rows, whose memory is not reserved. */
+    private static final int MAX_BUFFERED_BYTES = 1 << 19;
+
+    /** A table with more groups is not expected to be in the CPU cache. */
+    private static final int CACHED_GROUPS = 1 << 12;
 
     final HashAggregation aggregation;
     private final SerializableFunction<Object, Object> keyOf;
@@ -46,8 +55,15 @@ class AggregationInput implements ColumnSink {
     /** Whether the combiner can neither fail nor retain a value once its inputs have been extracted. */
     private boolean hasPrimitiveInputs;
 
-    private boolean buffers;
+    private final Combiner<Object, Object> combiner;
+    private final Consumer<Object> onFailedRow;
 
+    /** Whether the table has outgrown the CPU cache. The combiner is analysed only then. */
+    private boolean isLarge;
+
+    private boolean isDeferrable;
+
+    private boolean buffers;
     private @Nullable KeyChecksum checksum;
 
     /** Whether the checksum has rejected a batch of keys, so that rows are processed one by one. */
@@ -63,7 +79,10 @@ class AggregationInput implements ColumnSink {
             SerializableFunction<Object, Object> keyOf,
             SerializableFunction<Object, Object> valueOf,
             Combiner<Object, Object> combiner,
-            CodecRegistry codecs) {
+            AggregationContext context) {
+        CodecRegistry codecs = context.codecs();
+        this.combiner = combiner;
+        this.onFailedRow = context.onFailedRow();
         this.aggregation = aggregation;
         this.keyOf = keyOf;
         this.valueOf = valueOf;
@@ -98,8 +117,12 @@ class AggregationInput implements ColumnSink {
 
     private void buffer(Object value) throws Exception {
         values.add(value);
-        if (values.size() == BATCH_ROWS || keys.isFull() || values.hasOthers(0)) {
+        if (values.size() == BATCH_ROWS
+                || keys.isFull()
+                || (hasPrimitiveInputs ? values.hasOthers(0) : values.hadMutable())
+                || values.addedBytes() > MAX_BUFFERED_BYTES) {
             flush();
+            buffers &= hasPrimitiveInputs || defersObjects();
         }
     }
 
@@ -111,7 +134,11 @@ class AggregationInput implements ColumnSink {
             keyKind = KeyKind.of(keyType);
         }
         int groups = aggregation.passesThrough() ? Integer.MAX_VALUE : aggregation.groups();
-        buffers = hasPrimitiveInputs && !GroupByHash.prefersObject(keyKind, key, groups);
+        if (!isLarge && groups > CACHED_GROUPS) {
+            isLarge = true;
+            isDeferrable = !inputs.isEmpty() && combiner.isDeferrable();
+        }
+        buffers = (hasPrimitiveInputs || defersObjects()) && !GroupByHash.prefersObject(keyKind, key, groups);
         if (buffers) {
             keys.add(key);
             buffer(value);
@@ -122,24 +149,34 @@ class AggregationInput implements ColumnSink {
         }
     }
 
+    private boolean defersObjects() {
+        return isDeferrable && !values.hadMutable() && !aggregation.writesSingleRows();
+    }
+
     /** Ends the input of the aggregation. */
     void finish() throws Exception {
         flush();
         aggregation.finish();
     }
 
+    @SuppressWarnings("NullAway") // keys and values may be null
     private void flush() throws Exception {
         if (values.size() > 0) {
+            boolean onlyLastCanFail = hasPrimitiveInputs;
+            Batch rowKeys = keys.build();
             try {
-                add(keys.build());
+                add(rowKeys);
             } catch (FailedRowException e) {
-                throw e.reason(); // only the row that was buffered last can fail
+                if (!onlyLastCanFail) {
+                    onFailedRow.accept(new Pair<>(rowKeys.value(e.at()), values.objects(e.at())));
+                }
+                throw e.reason();
             }
         }
     }
 
     private void add(Batch rowKeys) throws Exception {
-        if (values.hasOthers(0)) {
+        if (hasPrimitiveInputs && values.hasOthers(0)) {
             // Where a Long is expected, a null becomes a state that makes the next value of its key fail.
             hasPrimitiveInputs = false;
             buffers = false;

@@ -32,6 +32,11 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
     }
 
     @Override
+    public boolean isDeferrable() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "all numbers";
     }

@@ -62,6 +62,11 @@ public record CoMomentsCombiner<V>(
     }
 
     @Override
+    public boolean isDeferrable() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "moments of two numbers";
     }

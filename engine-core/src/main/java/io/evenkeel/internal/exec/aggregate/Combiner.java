@@ -35,6 +35,13 @@ public sealed interface Combiner<V, C> extends Serializable
         return new GroupedObjects<>(this);
     }
 
+    /**
+     * Returns whether the time at which it gets its {@linkplain CombinerInputs inputs} cannot be observed, if these are immutable.
+     */
+    default boolean isDeferrable() {
+        return false;
+    }
+
     /** Returns whether a state is the first value of its key, of which the combiner reads nothing. */
     default boolean keepsFirstValue() {
         return false;

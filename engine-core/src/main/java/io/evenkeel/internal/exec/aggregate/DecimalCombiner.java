@@ -40,7 +40,7 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
     public static BigDecimal sum(Object state) {
         Object[] parts = (Object[]) state;
         BigDecimal sum = BigDecimal.valueOf(NumberCombiner.word(state, 1), (int) NumberCombiner.word(state, 2));
-        return parts.length > GroupedDecimals.WIDTH ? sum.add((BigDecimal) parts[GroupedDecimals.WIDTH]) : sum;
+        return parts.length > GroupedWords.WIDTH ? sum.add((BigDecimal) parts[GroupedWords.WIDTH]) : sum;
     }
 
     @Override
@@ -55,6 +55,11 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
 
     @Override
     public boolean hasSmallState() {
+        return true;
+    }
+
+    @Override
+    public boolean isDeferrable() {
         return true;
     }
 

@@ -11,12 +11,17 @@ public record Extremum(boolean isMax) implements SerializableBiFunction<Object, 
     }
 
     @Override
-    @SuppressWarnings("unchecked") // both are values of one field
     public Object apply(Object best, Object next) {
         if (best == null || next == null) {
             return best == null ? next : best;
         }
+        return isBetter(isMax, next, best) ? next : best;
+    }
+
+    /** Returns whether a value replaces an earlier one. Neither is null. */
+    @SuppressWarnings("unchecked") // both are values of one field
+    static boolean isBetter(boolean isMax, Object next, Object best) {
         int order = ((Comparable<Object>) next).compareTo(best);
-        return (isMax ? order > 0 : order < 0) ? next : best;
+        return isMax ? order > 0 : order < 0;
     }
 }

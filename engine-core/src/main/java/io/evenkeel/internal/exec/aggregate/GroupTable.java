@@ -33,7 +33,7 @@ public final class GroupTable {
     private int[] lengths = {};
 
     /** The states are renewed after each flush, which must not analyse their functions again. */
-    private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<Selection>> selections = new IdentityHashMap<>(2);
+    private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
 
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
@@ -57,8 +57,8 @@ public final class GroupTable {
         if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
             return several.accumulator(this::newStates);
         }
-        Optional<Selection> selection = !takesObjects && of instanceof ObjectCombiner<?, ?> own
-                ? selections.computeIfAbsent(own, Selection::of)
+        Optional<SelectionInput> selection = !takesObjects && of instanceof ObjectCombiner<?, ?> own
+                ? selections.computeIfAbsent(own, key -> Selection.of(key).map(SelectionInput::new))
                 : Optional.empty();
         return selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
     }

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupedDecimals extends GroupedWords {
 
-    static final int WIDTH = 3;
-
     static final LogicalType DECIMAL = LogicalType.of(BigDecimal.class).orElseThrow();
 
     /** The estimated size of an entry of {@link #large}. */
@@ -28,10 +26,6 @@ final class GroupedDecimals extends GroupedWords {
     private final Map<Integer, BigDecimal> large = new HashMap<>();
 
     private final LateSums sums = new LateSums();
-
-    GroupedDecimals() {
-        super(WIDTH);
-    }
 
     @Override
     void add(int group, @Nullable Object value) {
@@ -75,9 +69,9 @@ final class GroupedDecimals extends GroupedWords {
     }
 
     @Override
-    void mergeWords(int group, long[] more) {
-        if (more[0] > 0) {
-            add(group, more[0], more[1], (int) more[2]);
+    void mergeWords(int group, long count, long unscaled, long scale) {
+        if (count > 0) {
+            add(group, count, unscaled, (int) scale);
         }
     }
 

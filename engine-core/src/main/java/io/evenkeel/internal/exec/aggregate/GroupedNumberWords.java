@@ -9,24 +9,24 @@ final class GroupedNumberWords extends GroupedWords {
     private final NumberCombiner combiner;
 
     GroupedNumberWords(NumberCombiner combiner) {
-        super(NumberCombiner.WIDTH);
         this.combiner = combiner;
     }
 
     @Override
     void add(int group, @Nullable Object value) {
         if (value != null) {
-            combiner.add(words, group * width, (Long) value);
+            combiner.add(words, group * WIDTH, (Long) value);
         }
     }
 
     @Override
-    void mergeWords(int group, long[] more) {
-        combiner.merge(words, group * width, more);
+    void mergeWords(int group, long count, long second, long third) {
+        combiner.merge(words, group * WIDTH, count, second, third);
     }
 
     @Override
     int addAll(int[] groups, RowValues rows, int input) {
+        prefetch(groups, rows.size());
         long[] numbers = rows.longs(input);
         if (rows.hasOthers(input)) {
             for (int row = 0; row < rows.size(); row++) {
@@ -34,7 +34,7 @@ final class GroupedNumberWords extends GroupedWords {
             }
         } else {
             for (int row = 0; row < rows.size(); row++) {
-                combiner.add(words, id(groups[row]) * width, numbers[row]);
+                combiner.add(words, id(groups[row]) * WIDTH, numbers[row]);
             }
         }
         return input + 1;

@@ -4,21 +4,17 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
-import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
-import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.PrunedParts;
-import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -64,20 +60,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     private boolean[] hasWinner = {};
     private @Nullable BatchView view;
 
-    /** The loops for the last columnar input. */
-    private @Nullable RecordLoops loops;
+    private final SelectionInput analysis;
 
-    /** The last form of rows, the columns that their ranks read, and how they are copied; null if as objects. */
-    private @Nullable RecordLoops analysed;
-
-    private @Nullable BitSet rankColumns;
-    private @Nullable RowProjection wholeRows;
-
-    /** The form of their ranks; null if these are computed. */
-    private @Nullable RowForm rankForm;
-
-    GroupedSelection(Selection selection, CodecRegistry codecs) {
-        this.selection = selection;
+    GroupedSelection(SelectionInput analysis, CodecRegistry codecs) {
+        this.analysis = analysis;
+        this.selection = analysis.selection();
         this.rank = selection.rank();
         this.ranks = new ObjectSlots(rank instanceof PrunedParts some ? some.read() : PartsRead.ALL);
         this.extreme = selection instanceof Selection.Extreme skipping ? skipping : null;
@@ -189,7 +176,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             return input + 1;
         }
         int[] positions = rows.positions();
-        ColumnRows values = valuesOf(rows, late.copied());
+        ColumnRows values = analysis.valuesOf(rows, late.copied());
         boolean maySkip = extreme != null
                 && (!(late.copied() instanceof RowForm.Struct pair)
                         || pair.parts().get(1).isNullable());
@@ -209,32 +196,16 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             return null;
         }
         flush();
-        ColumnRows values = valuesOf(rows, late.copied());
-        analyse(values);
+        ColumnRows values = analysis.valuesOf(rows, late.copied());
+        analysis.prepare(values);
         return copy(values, rows.positions(), rows.size());
-    }
-
-    private ColumnRows valuesOf(RowValues rows, RowForm form) {
-        if (loops == null || !loops.form().equals(form)) {
-            loops = RecordLoops.of(form);
-        }
-        return new ColumnRows(loops, rows.columns(), rows.positions()[rows.size() - 1] + 1, null);
-    }
-
-    private void analyse(ColumnRows values) {
-        if (values.records() != analysed) {
-            analysed = values.records();
-            rankColumns = values.reads().components(rank);
-            rankForm = values.reads().of(rank).part();
-            wholeRows = RowProjection.of(values, SameValue.function()).orElse(null);
-        }
     }
 
     /** Returns a new batch of the values at some positions, or null if they have to be copied as objects. */
     private @Nullable Batch copy(ColumnRows values, int[] positions, int count) {
         pending.widen(values.row(positions[0]));
         Batch batch = new Batch(pending.rowType());
-        return wholeRows != null && wholeRows.project(values, positions, count, batch) ? batch : null;
+        return analysis.copy(values, positions, count, batch) ? batch : null;
     }
 
     private void storeWinners(ColumnRows values, int count) {
@@ -275,7 +246,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             IntConsumer onFailure)
             throws Exception {
         flush();
-        analyse(values);
+        analysis.prepare(values);
         Optional<RankColumn> column =
                 words == null ? Optional.empty() : rankColumn(values).filter(words::accepts);
         int count = column.isPresent()
@@ -287,7 +258,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     private Optional<RankColumn> rankColumn(ColumnRows values) {
         return extreme == null
-                ? RankColumn.of(rankForm, values.columns())
+                ? RankColumn.of(analysis.rankForm(), values.columns())
                 : RankColumn.ofCompletePairs(values.records().form(), values.columns());
     }
 
@@ -319,7 +290,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             IntConsumer onFailure)
             throws Exception {
         boxRanks();
-        IntFunction<@Nullable Object> pruned = values.of(rankColumns).byPosition();
+        IntFunction<@Nullable Object> pruned = values.of(analysis.rankColumns()).byPosition();
         ranks.fetch(groups, size, 1);
         int count = 0;
         for (int row = 0; row < size; row++) {

@@ -9,21 +9,18 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A fixed number of adjacent longs per group. They start as 0, which is the state of a group without values. */
+/** Three adjacent longs per group. They start as 0, which is the state of a group without values. */
 abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
 
-    final int width;
+    static final int WIDTH = 3;
+
     long[] words = {};
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
-    GroupedWords(int width) {
-        this.width = width;
-    }
-
     /** Merges the words of a partial state into a group. */
-    abstract void mergeWords(int group, long[] more);
+    abstract void mergeWords(int group, long count, long second, long third);
 
     @Override
     final void create(int group, @Nullable Object value) throws Exception {
@@ -39,71 +36,70 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
 
     /** Returns a group to its initial state. */
     void clear(int group) {
-        Arrays.fill(words, group * width, (group + 1) * width, 0);
+        Arrays.fill(words, group * WIDTH, (group + 1) * WIDTH, 0);
     }
 
     @Override
     void merge(int group, Object @Nullable [] state) {
-        long[] more = new long[width];
-        Arrays.setAll(more, i -> (Long) Objects.requireNonNull(state)[i]);
-        mergeWords(group, more);
+        Objects.requireNonNull(state);
+        mergeWords(group, (Long) state[0], (Long) state[1], (Long) state[2]);
     }
 
     @Override
     Object[] get(int group) {
-        return NumberCombiner.boxed(words, group * width, width);
+        return NumberCombiner.boxed(words, group * WIDTH);
     }
 
     @Override
     final Optional<String> stateDescriptor() {
-        return Optional.of(TupleCodec.descriptor(Object[].class, Collections.nCopies(width, EncodedLongs.DESCRIPTOR)));
+        return Optional.of(TupleCodec.descriptor(Object[].class, Collections.nCopies(WIDTH, EncodedLongs.DESCRIPTOR)));
     }
 
     @Override
     final void store(int first, Batch into) {
-        for (int i = 0; i < width; i++) {
+        for (int i = 0; i < WIDTH; i++) {
             long[] column = into.column(i).open(into.size());
             for (int row = 0; row < into.size(); row++) {
-                column[row] = words[(first + row) * width + i];
+                column[row] = words[(first + row) * WIDTH + i];
             }
         }
     }
 
     @Override
     final void mergeAll(int[] groups, Batch states) {
-        prefetch(groups, states.size());
-        long[] more = new long[width];
-        for (int row = 0; row < states.size(); row++) {
-            for (int i = 0; i < width; i++) {
-                more[i] = states.column(i).get(row);
-            }
-            mergeWords(id(groups[row]), more);
+        int size = states.size();
+        prefetch(groups, size);
+        long[] counts = states.column(0).words(size);
+        long[] seconds = states.column(1).words(size);
+        long[] thirds = states.column(2).words(size);
+        for (int row = 0; row < size; row++) {
+            mergeWords(id(groups[row]), counts[row], seconds[row], thirds[row]);
         }
     }
 
     @Override
     final void prefetch(int[] groups, int count) {
-        if (words.length > ObjectSlots.FEW * width) {
-            touched = touch(words, width, groups, count);
+        if (words.length > ObjectSlots.FEW * WIDTH) {
+            touched = touch(words, groups, count);
         }
     }
 
-    private static long touch(long[] words, int width, int[] groups, int count) {
+    private static long touch(long[] words, int[] groups, int count) {
         long all = 0;
         for (int row = 0; row < count; row++) {
-            int first = id(groups[row]) * width;
-            all += words[first] + words[first + width - 1];
+            int first = id(groups[row]) * WIDTH;
+            all += words[first] + words[first + WIDTH - 1];
         }
         return all;
     }
 
     @Override
     final void resize(int groups) {
-        words = Arrays.copyOf(words, Math.multiplyExact(groups, width));
+        words = Arrays.copyOf(words, Math.multiplyExact(groups, WIDTH));
     }
 
     @Override
     final long groupBytes() {
-        return (long) width * Long.BYTES;
+        return (long) WIDTH * Long.BYTES;
     }
 }

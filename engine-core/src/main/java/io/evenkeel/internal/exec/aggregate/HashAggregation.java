@@ -126,6 +126,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return controller.passesThrough();
     }
 
+    /** Returns whether single rows do so too. An array of states is split into columns only by the table, which then stays small. */
+    boolean writesSingleRows() {
+        return controller.passesThrough() && !table.hasStateParts();
+    }
+
     /** Returns whether the states are values that are copied column by column. */
     boolean storesRows() {
         return table.storesRows();
@@ -164,8 +169,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             rowsUntilCheck = ROWS_PER_CHECK;
             makeRoom(NEW_GROUPS_PER_CHECK, 0);
         }
-        // An array is split into columns only by the table, which stays small while rows pass through.
-        if (controller.passesThrough() && !table.hasStateParts()) {
+        if (writesSingleRows()) {
             output.write(key, combiner.create(value));
             return;
         }

@@ -61,6 +61,11 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
     }
 
     @Override
+    public boolean isDeferrable() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return kind.name().toLowerCase(Locale.ROOT) + " of longs";
     }

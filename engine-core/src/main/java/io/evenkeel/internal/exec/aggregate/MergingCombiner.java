@@ -1,9 +1,13 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +45,12 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
     private static final class Accumulator extends GroupedAccumulator<Object, Object> {
         private final GroupedAccumulator<Object, Object> states;
 
+        /** The last form of the values, its columns, and a batch for them; null if they have to be merged as objects. */
+        private @Nullable RowForm lastForm;
+
+        private final List<Integer> columns = new ArrayList<>();
+        private @Nullable Batch batch;
+
         Accumulator(GroupedAccumulator<Object, Object> states) {
             this.states = states;
         }
@@ -74,12 +84,56 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         @Override
         int addAll(int[] groups, RowValues rows, int input) throws Exception {
             LateValues late = rows.late(input);
+            Batch copied = late == null || states.hasNulls() ? null : copied(late.copied(), rows);
+            if (copied != null) {
+                states.mergeAll(groups, copied);
+                return input + 1;
+            }
             StateColumns.mergeObjects(
                     states,
                     groups,
                     rows.size(),
                     row -> late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row));
             return input + 1;
+        }
+
+        /** Returns the states as a batch if they are columns of longs; otherwise null. */
+        @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
+        private @Nullable Batch copied(@Nullable RowForm form, RowValues rows) {
+            if (form != lastForm) {
+                lastForm = form;
+                columns.clear();
+                RowType type = form == null ? null : typeOf(form);
+                batch = type != null
+                                && stateDescriptor()
+                                        .equals(Optional.of(type.ownCodec().descriptor()))
+                        ? new Batch(type)
+                        : null;
+            }
+            if (batch != null) {
+                for (int i = 0; i < columns.size(); i++) {
+                    batch.column(i).pick(rows.columns()[columns.get(i)], rows.positions(), 0, rows.size());
+                }
+                batch.size(rows.size());
+            }
+            return batch;
+        }
+
+        /** Returns the type of a long or of nested arrays of longs, and lists their columns. Returns null for other forms. */
+        private @Nullable RowType typeOf(RowForm form) {
+            if (form instanceof RowForm.Column column && column.type() == long.class) {
+                columns.add(column.number());
+                return RowType.LONG;
+            }
+            List<RowType> parts = new ArrayList<>();
+            for (RowForm part : form.parts()) {
+                RowType type = typeOf(part);
+                if (type == null) {
+                    return null;
+                }
+                parts.add(type);
+            }
+            return form instanceof RowForm.Elements && form.valueType() == Object[].class ? RowType.tuple(parts) : null;
         }
 
         @Override

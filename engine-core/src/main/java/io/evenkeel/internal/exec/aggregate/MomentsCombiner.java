@@ -56,6 +56,11 @@ public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<?
     }
 
     @Override
+    public boolean isDeferrable() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "moments of numbers";
     }

@@ -16,8 +16,6 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         VARIANCE
     }
 
-    static final int WIDTH = 3;
-
     @Override
     public Object[] create(Object value) {
         return add(new Object[] {0L, 0L, 0L}, value);
@@ -38,8 +36,8 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     @Override
     public Object[] merge(Object[] first, Object[] second) {
         long[] words = unboxed(first);
-        merge(words, 0, unboxed(second));
-        return boxed(words, 0, WIDTH);
+        merge(words, 0, word(second, 0), word(second, 1), word(second, 2));
+        return boxed(words, 0);
     }
 
     /** Adds a number to the state at an offset. The empty state has only zeros. */
@@ -56,18 +54,19 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     }
 
     /** Merges another state into the one at an offset. */
-    void merge(long[] words, int at, long[] more) {
+    void merge(long[] words, int at, long count, long second, long third) {
         long present = words[at];
-        words[at] += more[0];
-        if (present == 0) {
-            System.arraycopy(more, 0, words, at, WIDTH);
-        } else if (kind == Kind.LONG_SUM) {
-            addWide(words, at, more[1], more[2]);
-        } else if (more[0] > 0) {
-            double share = (double) more[0] / (double) words[at];
-            double delta = real(more[1]) - real(words[at + 1]);
+        words[at] += count;
+        if (kind == Kind.LONG_SUM) {
+            addWide(words, at, second, third);
+        } else if (present == 0) {
+            words[at + 1] = second;
+            words[at + 2] = third;
+        } else if (count > 0) {
+            double share = (double) count / (double) words[at];
+            double delta = real(second) - real(words[at + 1]);
             words[at + 1] = bits(real(words[at + 1]) + delta * share);
-            words[at + 2] = bits(real(words[at + 2]) + real(more[2]) + delta * delta * (double) present * share);
+            words[at + 2] = bits(real(words[at + 2]) + real(third) + delta * delta * (double) present * share);
         }
     }
 
@@ -87,12 +86,8 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         return Double.doubleToRawLongBits(real);
     }
 
-    static Object[] boxed(long[] words, int at, int width) {
-        Object[] state = new Object[width];
-        for (int i = 0; i < width; i++) {
-            state[i] = words[at + i];
-        }
-        return state;
+    static Object[] boxed(long[] words, int at) {
+        return new Object[] {words[at], words[at + 1], words[at + 2]};
     }
 
     /** Has no loop, which would keep the JIT from eliminating the array. */
@@ -118,6 +113,11 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     @Override
     public boolean hasSmallState() {
         return kind == Kind.LONG_SUM;
+    }
+
+    @Override
+    public boolean isDeferrable() {
+        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
 
@@ -71,6 +72,13 @@ public record ObjectCombiner<V, C>(
     @Override
     public boolean selectsValue() {
         return create instanceof SameValue && Selection.of(this).isPresent();
+    }
+
+    @Override
+    public boolean isDeferrable() {
+        return add instanceof Extremum
+                || add instanceof Selection
+                || (LambdaAnalyzer.isPure(create) && LambdaAnalyzer.isPure(add));
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
                 key,
                 value,
                 combiner,
-                context.codecs());
+                context);
         this.output = output;
         checkWith(checksum);
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,12 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
         List<GroupedParts.Part> columns = new ArrayList<>(parts.size());
         parts.forEach(part -> columns.add(new GroupedParts.Part(part.input(), ofPart.apply(part.combiner()))));
         return (GroupedAccumulator<Object, Object>) (GroupedAccumulator<?, ?>) new GroupedParts<>(columns);
+    }
+
+    /** An impure input could modify the object that an earlier one has returned for the same value. */
+    @Override
+    public boolean isDeferrable() {
+        return parts.stream().allMatch(part -> part.combiner().isDeferrable() && LambdaAnalyzer.isPure(part.input()));
     }
 
     @Override

@@ -142,10 +142,8 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
             return value -> value == null ? null : ((Pair<?, ?>) value).key();
         }
 
-        @SuppressWarnings("unchecked") // both are values of one field
         boolean isBetter(Object rank, Object best) {
-            int order = ((Comparable<Object>) rank).compareTo(best);
-            return isMax ? order > 0 : order < 0;
+            return Extremum.isBetter(isMax, rank, best);
         }
 
         @Override

@@ -43,6 +43,10 @@ final class AggregationScene implements AutoCloseable {
             new CodecRegistry(AggregationScene.class.getClassLoader(), CodecSettings.from(Configuration.empty()));
 
     final SpillScene task;
+
+    /** The buffered rows that were reported as failed. */
+    final List<Object> failedRows = new ArrayList<>();
+
     private final AggregationContext context;
     private final Random random;
     private final int pressureInterval;
@@ -50,7 +54,7 @@ final class AggregationScene implements AutoCloseable {
     /** @param pressureInterval all memory is asked for at one in this many rows; 0 for never */
     AggregationScene(Path directory, long memoryBytes, Random random, int pressureInterval) throws IOException {
         this.task = new SpillScene(directory, memoryBytes, SpillScene.small(3), SpillScene.anyPages(random));
-        this.context = new AggregationContext(CODECS, task.context(), () -> {});
+        this.context = new AggregationContext(CODECS, task.context(), () -> {}, failedRows::add);
         this.random = random;
         this.pressureInterval = pressureInterval;
     }
@@ -89,7 +93,7 @@ final class AggregationScene implements AutoCloseable {
         return emitted;
     }
 
-    List<Pair<Object, Object>> single(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+    List<Pair<Object, Object>> single(Combiner<Object, Object> combiner, Iterable<Pair<Object, Object>> rows)
             throws Exception {
         try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context)) {
             feed(aggregation, combiner, rows);
@@ -97,10 +101,11 @@ final class AggregationScene implements AutoCloseable {
         }
     }
 
-    private void feed(HashAggregation aggregation, Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+    private void feed(
+            HashAggregation aggregation, Combiner<Object, Object> combiner, Iterable<Pair<Object, Object>> rows)
             throws Exception {
         AggregationInput input = new AggregationInput(
-                aggregation, row -> ((Pair<?, ?>) row).key(), row -> ((Pair<?, ?>) row).value(), combiner, CODECS);
+                aggregation, row -> ((Pair<?, ?>) row).key(), row -> ((Pair<?, ?>) row).value(), combiner, context);
         for (Pair<Object, Object> row : rows) {
             press();
             input.accept(row);

@@ -89,7 +89,7 @@ final class BestRanksTest {
             for (Function<Random, Object> type : TYPES) {
                 Selection.Extreme extreme = new Selection.Extreme(random.nextBoolean());
                 Supplier<Object> results = random.nextBoolean() ? random::nextLong : () -> "é" + random.nextInt();
-                new Comparison(extreme.combiner(), new GroupedSelection(extreme, codecs), random)
+                new Comparison(extreme.combiner(), new GroupedSelection(new SelectionInput(extreme), codecs), random)
                         .checkWordsThenObjects(
                                 new Pair<>(type.apply(random), results.get()),
                                 () -> orNull(
@@ -106,7 +106,7 @@ final class BestRanksTest {
             Combiner<Object, Object> latest = Combiners.largestBy((Pair<?, ?> pair) -> pair.key());
             Selection selection = Selection.of((ObjectCombiner<?, ?>) latest).orElseThrow();
             for (Function<Random, Object> type : TYPES) {
-                new Comparison(latest, new GroupedSelection(selection, codecs), random)
+                new Comparison(latest, new GroupedSelection(new SelectionInput(selection), codecs), random)
                         .checkWordsThenObjects(
                                 new Pair<>(type.apply(random), 0L),
                                 () -> new Pair<>(orNull(random, type.apply(random)), random.nextLong()));

@@ -164,7 +164,8 @@ final class GroupedSelectionTest {
 
     @Test
     void replacedRowsAreFreed() throws Exception {
-        GroupedSelection states = new GroupedSelection(new Selection.Largest(text -> text, null), codecs);
+        GroupedSelection states =
+                new GroupedSelection(new SelectionInput(new Selection.Largest(text -> text, null)), codecs);
         states.resize(1);
         states.create(0, "");
         for (int row = 10_000; row < 20_000; row++) {
