@@ -190,14 +190,16 @@ public final class Schema implements Serializable {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        if (!(other instanceof Schema that)) {
-            return false;
-        } else if (that.columns == columns || that.columns == lastEqual) {
+        return other instanceof Schema that && hasColumns(that.columns);
+    }
+
+    private boolean hasColumns(Column[] others) {
+        if (others == columns || others == lastEqual) {
             return true;
         }
-        boolean isEqual = Arrays.equals(columns, that.columns);
+        boolean isEqual = Arrays.equals(columns, others);
         if (isEqual) {
-            lastEqual = that.columns;
+            lastEqual = others;
         }
         return isEqual;
     }
