@@ -232,6 +232,7 @@ final class Calls {
 
     private Value direct(Method target, List<Value> arguments) {
         Value modelled = modelled(target, arguments);
+        modelled = modelled != null ? modelled : jdk.ofEnum(target, arguments);
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {

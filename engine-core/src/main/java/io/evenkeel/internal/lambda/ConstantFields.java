@@ -38,7 +38,8 @@ final class ConstantFields {
                 && isAssignedAfter(
                         field,
                         before -> before instanceof MethodInsnNode call
-                                && JdkCalls.isCollectionFactory(call.owner, call.name));
+                                && JdkCalls.isCollectionFactory(
+                                        call.owner, call.name.equals("copyOf") ? "of" : call.name));
     }
 
     /** Returns whether the field is a private lookup table: a new array of values, of which all code only loads elements. */
@@ -50,6 +51,23 @@ final class ConstantFields {
                         .get(field.getDeclaringClass())
                         .computeIfAbsent(
                                 field, key -> isAssignedAfter(key, ConstantFields::leavesNewArray) && isOnlyRead(key));
+    }
+
+    /** Returns whether the field is a private new {@code HashMap} or {@code HashSet}, which only its static initialiser fills. */
+    static boolean isReadOnlyHashTable(Field field) {
+        return !field.getType().isArray()
+                && Modifier.isPrivate(field.getModifiers())
+                && READ_ONLY
+                        .get(field.getDeclaringClass())
+                        .computeIfAbsent(
+                                field,
+                                key -> isAssignedAfter(key, ConstantFields::leavesNewHashTable) && isOnlyRead(key));
+    }
+
+    private static boolean leavesNewHashTable(AbstractInsnNode last) {
+        return last instanceof MethodInsnNode call
+                && call.name.equals("<init>")
+                && (call.owner.equals("java/util/HashMap") || call.owner.equals("java/util/HashSet"));
     }
 
     /** An array literal ends with the store of its last element. */
@@ -89,7 +107,8 @@ final class ConstantFields {
                 if (Arrays.stream(method.instructions.toArray())
                         .anyMatch(next -> accesses(next, Opcodes.GETSTATIC, field))) {
                     try {
-                        new Analyzer<>(new ReadsOnly(field)).analyze(Type.getInternalName(member), method);
+                        boolean mayFill = member == field.getDeclaringClass() && method.name.equals("<clinit>");
+                        new Analyzer<>(new ReadsOnly(field, mayFill)).analyze(Type.getInternalName(member), method);
                     } catch (AnalyzerException e) {
                         return false;
                     }
@@ -99,22 +118,24 @@ final class ConstantFields {
         return true;
     }
 
-    /** Fails on any use of the field's array but loading its length or an element. */
+    /** Fails on any use of the field's table but loading its length or an element, or adding one if {@code mayFill}. */
     private static final class ReadsOnly extends BasicInterpreter {
 
         private static final BasicValue TABLE = new BasicValue(Type.getType(ReadsOnly.class));
 
         private final Field field;
+        private final boolean mayFill;
 
-        ReadsOnly(Field field) {
+        ReadsOnly(Field field, boolean mayFill) {
             super(Opcodes.ASM9);
+            this.mayFill = mayFill;
             this.field = field;
         }
 
         private static void reject(AbstractInsnNode next, List<? extends BasicValue> operands)
                 throws AnalyzerException {
             if (operands.contains(TABLE)) {
-                throw new AnalyzerException(next, "the array escapes");
+                throw new AnalyzerException(next, "the table escapes");
             }
         }
 
@@ -148,7 +169,11 @@ final class ConstantFields {
         @Override
         public BasicValue naryOperation(AbstractInsnNode next, List<? extends BasicValue> operands)
                 throws AnalyzerException {
-            reject(next, operands);
+            boolean isAllowed = next instanceof MethodInsnNode call
+                    && call.getOpcode() != Opcodes.INVOKESTATIC
+                    && (JdkCalls.LOOKUPS.contains(call.name)
+                            || (mayFill && (call.name.equals("put") || call.name.equals("add"))));
+            reject(next, operands.subList(isAllowed ? 1 : 0, operands.size()));
             return super.naryOperation(next, operands);
         }
 

@@ -88,8 +88,10 @@ final class Fields {
         } else if (ConstantFields.isReadOnlyArray(field)) {
             findings.adopts(type);
             return new Instance(type, true);
-        } else if (ConstantFields.isImmutableCollection(field)) {
+        } else if (ConstantFields.isImmutableCollection(field) || ConstantFields.isReadOnlyHashTable(field)) {
             return JdkCalls.IMMUTABLE_COLLECTION;
+        } else if (JdkCalls.CONSTANT_HOLDERS.contains(field.getDeclaringClass())) {
+            return JdkCalls.STANDARD_CONSTANT;
         }
         return new Computed(type);
     }

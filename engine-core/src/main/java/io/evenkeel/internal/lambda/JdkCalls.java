@@ -14,17 +14,28 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.IsoFields;
+import java.time.temporal.TemporalAdjuster;
+import java.time.temporal.TemporalAdjusters;
+import java.time.temporal.TemporalField;
+import java.time.temporal.WeekFields;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
@@ -40,17 +51,30 @@ final class JdkCalls {
 
     private interface ImmutableCollection {}
 
-    /** Immutable classes beyond {@link ConstantClasses}. */
-    private static final Set<Class<?>> IMMUTABLE = Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class);
+    /** Stands for one of the JDK's own charsets, temporal fields or adjusters, whose declared types a program can implement too. */
+    static final Value STANDARD_CONSTANT = new Computed(StandardConstant.class);
 
-    /** Those of them whose hash code is, or includes, an identity hash code. */
-    private static final Set<Class<?>> HASHED_BY_IDENTITY =
-            Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class);
+    private interface StandardConstant {}
 
-    private static final Set<Class<?>> FUNCTION_LIBRARIES = Set.of(Math.class, StrictMath.class, Objects.class);
+    /** The classes whose static fields are all such constants. */
+    static final Set<Class<?>> CONSTANT_HOLDERS = Set.of(IsoFields.class, StandardCharsets.class);
+
+    /** Immutable classes beyond {@link ConstantClasses}, whose hash codes may differ between JVMs. */
+    private static final Set<Class<?>> IMMUTABLE =
+            Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class, WeekFields.class, StandardConstant.class);
+
+    private static final Set<Class<?>> FUNCTION_LIBRARIES = Set.of(
+            Math.class,
+            StrictMath.class,
+            Objects.class,
+            TemporalAdjusters.class,
+            URLDecoder.class,
+            URLEncoder.class,
+            Normalizer.class);
 
     /** Mutable classes whose methods change nothing but their receiver. */
-    private static final Set<Class<?>> BUILDERS = Set.of(StringBuilder.class, Matcher.class, ArrayList.class);
+    private static final Set<Class<?>> BUILDERS =
+            Set.of(StringBuilder.class, StringJoiner.class, Matcher.class, ArrayList.class);
 
     /** Methods of the classes above that depend on the clock, on chance, on system properties or on identity. */
     private static final Set<String> IMPURE = Set.of(
@@ -67,8 +91,7 @@ final class JdkCalls {
 
     private static final Set<String> ENUM_METHODS = Set.of("name", "ordinal", "toString", "equals", "compareTo");
 
-    private static final Set<String> LOOKUPS =
-            Set.of("contains", "containsKey", "get", "getOrDefault", "size", "isEmpty");
+    static final Set<String> LOOKUPS = Set.of("contains", "containsKey", "get", "getOrDefault", "size", "isEmpty");
 
     private static final Set<String> COLLECTIONS = Set.of("java/util/List", "java/util/Set", "java/util/Map");
 
@@ -93,7 +116,9 @@ final class JdkCalls {
                 || ZoneId.class.isAssignableFrom(type) // only the JDK can extend it
                 || (type.isEnum()
                         && (ClassFiles.isJdk(type)
-                                ? type.getName().startsWith("java.time.") || type == RoundingMode.class
+                                ? type.getName().startsWith("java.time.")
+                                        || type == RoundingMode.class
+                                        || type == Normalizer.Form.class
                                 : isPlainEnum(type)));
     }
 
@@ -132,10 +157,14 @@ final class JdkCalls {
                 return values.convert(values.convert(only, primitive), owner);
             } else if (primitive.isPrimitive() && name.equals(result.getName() + "Value")) {
                 return values.convert(values.convert(values.cast(only, owner), primitive), result);
-            } else if (owner == Objects.class && name.equals("requireNonNull")) {
-                findings.dereference(only);
-                return only;
             }
+        }
+        if (owner == Objects.class
+                && name.equals("requireNonNull")
+                && areInert(arguments.subList(1, arguments.size()))) {
+            arguments.subList(1, arguments.size()).forEach(findings::consume);
+            findings.dereference(arguments.get(0));
+            return arguments.get(0);
         }
         if ((owner == Enum.class && ENUM_METHODS.contains(name))
                 || (owner == TimeUnit.class && name.startsWith("to") && result == long.class)) {
@@ -154,6 +183,9 @@ final class JdkCalls {
             if (result == Object[].class) {
                 findings.stores(Computed.UNKNOWN); // the elements of a list
             }
+            if (result == TemporalAdjuster.class || (result == TemporalField.class && owner == WeekFields.class)) {
+                return STANDARD_CONSTANT;
+            }
             findings.adopts(result);
             boolean isNew = result.isArray() || BUILDERS.contains(result);
             return isNew ? new Instance(result, true) : computed;
@@ -161,6 +193,22 @@ final class JdkCalls {
         return Modifier.isStatic(method.getModifiers())
                 ? unknown(method, arguments)
                 : onUnknownReceiver(method, arguments);
+    }
+
+    /** Interprets {@code values} and {@code valueOf}, which the compiler generates for an enum; returns null for any other method. */
+    @Nullable
+    Value ofEnum(Method method, List<Value> arguments) {
+        Class<?> type = method.getDeclaringClass();
+        List<Class<?>> parameters = List.of(method.getParameterTypes());
+        if (!type.isEnum()) {
+            return null;
+        } else if (method.getName().equals("valueOf") && parameters.equals(List.of(String.class))) {
+            return pure(type, arguments);
+        } else if (method.getName().equals("values") && parameters.isEmpty() && isImmutable(type)) {
+            findings.stores(pure(type, arguments));
+            return new Instance(method.getReturnType(), true);
+        }
+        return null;
     }
 
     /** Records that a value is hashed, or the elements of an array as by {@code Objects.hash}. */
@@ -180,7 +228,7 @@ final class JdkCalls {
     }
 
     private static boolean hasStableHash(Class<?> type) {
-        return isImmutable(type) && !type.isEnum() && !HASHED_BY_IDENTITY.contains(type);
+        return isImmutable(type) && !type.isEnum() && !IMMUTABLE.contains(type);
     }
 
     private static boolean isPure(Method method, List<Value> arguments) {

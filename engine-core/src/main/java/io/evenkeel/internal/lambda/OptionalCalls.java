@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.OptionalOf;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +43,15 @@ final class OptionalCalls {
             return null;
         }
         calls.findings.mayThrow();
+        if (name.equals("of") || name.equals("ofNullable")) {
+            return wrap(calls, arguments.get(0));
+        }
+        Value followed = !arguments.isEmpty() && arguments.get(0) instanceof OptionalOf known
+                ? follow(calls, method, known, arguments)
+                : null;
+        if (followed != null) {
+            return followed;
+        }
         if (method.getParameterCount() == 1 && method.getParameterTypes()[0].isInterface()) {
             Method applied = MethodResolver.functionalMethod(method.getParameterTypes()[0]);
             List<Value> operands = new ArrayList<>(List.of(arguments.get(1)));
@@ -49,5 +59,33 @@ final class OptionalCalls {
             calls.findings.consume(calls.virtual(applied, operands));
         }
         return calls.values.compute(method.getReturnType(), arguments.toArray(Value[]::new));
+    }
+
+    private static Value wrap(Calls calls, Value value) {
+        calls.findings.inspect(value);
+        return calls.values.bounded(new OptionalOf(value));
+    }
+
+    /** Interprets a method that reads only what its function argument does of a known value; returns null for any other. */
+    private static @Nullable Value follow(Calls calls, Method method, OptionalOf receiver, List<Value> arguments) {
+        return switch (method.getName()) {
+            case "isPresent", "isEmpty" -> new Computed(boolean.class);
+            case "get", "orElseThrow" -> arguments.size() == 1 ? receiver.value() : null;
+            case "orElse" -> {
+                calls.findings.branches();
+                yield calls.values.merge(receiver.value(), arguments.get(1));
+            }
+            case "map" -> wrap(calls, apply(calls, method, arguments.get(1), receiver));
+            case "filter" -> {
+                calls.findings.consume(apply(calls, method, arguments.get(1), receiver));
+                yield receiver;
+            }
+            default -> null;
+        };
+    }
+
+    private static Value apply(Calls calls, Method method, Value function, OptionalOf optional) {
+        return calls.virtual(
+                MethodResolver.functionalMethod(method.getParameterTypes()[0]), List.of(function, optional.value()));
     }
 }

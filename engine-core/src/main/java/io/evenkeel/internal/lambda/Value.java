@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,24 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public int weight() {
             return 1 + row.weight();
+        }
+    }
+
+    /** An {@code Optional} that is empty or has this value. Whatever decides which of the two already counts as read. */
+    record OptionalOf(Value value) implements Value {
+        @Override
+        public Class<?> type() {
+            return Optional.class;
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            return ofThis.equals(PartsRead.NOTHING) ? ofThis : value.reads(PartsRead.ALL);
+        }
+
+        @Override
+        public int weight() {
+            return 1 + value.weight();
         }
     }
 

@@ -66,4 +66,23 @@ class OptionalCallsTest {
         assertThat(LambdaAnalyzer.isRemovable((OfClick) click -> click.os().orElseThrow()))
                 .isFalse();
     }
+
+    @Test
+    void aWrappedRowIsReadAsFarAsItIsUsed() {
+        assertThat(read(click -> Optional.ofNullable(click)
+                        .filter(it -> it.time() > 0)
+                        .map(Click::url)
+                        .orElse("")))
+                .containsExactly("time", "url");
+        assertThat(read(click -> Optional.of(click).map(Click::url).isPresent()))
+                .containsExactly("url");
+        assertThat(read(click -> Objects.requireNonNull(click, click.url()).time()))
+                .containsExactly("time", "url");
+        assertThat(List.<OfClick>of(
+                        Optional::of,
+                        click -> Optional.of(click).hashCode(),
+                        click -> Optional.of(click).flatMap(Click::os)))
+                .allMatch(function ->
+                        FunctionReads.of(function).read(PartsRead.ALL).isAll());
+    }
 }
