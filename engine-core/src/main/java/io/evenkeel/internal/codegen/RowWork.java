@@ -78,7 +78,7 @@ public record RowWork(
             return new Step(function, condition, rows, mark);
         }
 
-        /** Returns the same filter, which need not be called where a column is 0. */
+        /** Returns the same filter, which rejects a row without a call where a column is 0. */
         public Step markedBy(int column) {
             return new Step(function, condition, of, column);
         }

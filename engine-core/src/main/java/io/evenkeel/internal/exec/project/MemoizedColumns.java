@@ -55,10 +55,11 @@ final class MemoizedColumns {
         Arrays.setAll(outputs, column -> new Vector());
     }
 
-    /** Returns the memo for rows like these; empty also if only numbers are computed, which costs about as much as a lookup. */
+    /** Returns the memo for rows like these; empty also if only numbers are computed from numbers, which costs about as much as a lookup. */
     static Optional<MemoizedColumns> of(ColumnRows rows, ComputedColumns computed) {
         RowForm form = rows.records().form();
-        return computed.areNumbers() || !rows.reads().rules().eliminatesCalls()
+        return (computed.areNumbers() && !MemoizedFilter.createsObjects(form, computed.used()))
+                        || !rows.reads().rules().eliminatesCalls()
                 ? Optional.empty()
                 : KeyNumbers.of(computed.used(), form, rows.columns(), rows.end(), MAX_BITS)
                         .map(numbers -> new MemoizedColumns(computed, form, numbers));

@@ -57,7 +57,8 @@ final class MemoizedFilter implements Prefilter.Marker {
                 .map(numbers -> new MemoizedFilter(filter, records, read, numbers));
     }
 
-    private static boolean createsObjects(RowForm form, BitSet read) {
+    /** Returns whether reading some columns creates an object other than a record or a box. */
+    static boolean createsObjects(RowForm form, BitSet read) {
         if (form instanceof RowForm.Column column) {
             return read.get(column.number()) && !column.type().isPrimitive();
         } else if (form instanceof RowForm.Logical logical) {

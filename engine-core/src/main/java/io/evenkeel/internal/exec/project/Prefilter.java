@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Evaluates a first filter on the vectors of a batch, without creating row objects. If the marker is exact, a selection by its marks
+ * Evaluates a leading filter on the vectors of a batch, without creating row objects. If the marker is exact, a selection by its marks
  * replaces the filter. Otherwise the filter is called for the rows that may pass. Confined to the task's thread.
  */
 final class Prefilter {
@@ -23,6 +23,9 @@ final class Prefilter {
 
     private final Marker marker;
     private final Vector marks = new Vector();
+
+    /** The column with the exact marks of earlier filters, or -1 if there are none. */
+    private final int earlier;
 
     /** The pending steps of batches with exact marks, and of all others. */
     private final List<RowWork.Step> selected;
@@ -43,21 +46,27 @@ final class Prefilter {
     private Prefilter(Marker marker, ColumnRows rows, SerializablePredicate<Object> filter) {
         int column = rows.columns().length;
         this.marker = marker;
+        this.earlier = rows.steps().isEmpty() ? -1 : rows.steps().get(0).mark();
         this.called = new PendingSteps(
                 List.of(new RowWork.Step(null, filter).on(rows.records()).markedBy(column)));
         this.selected = new PendingSteps(List.of(RowWork.Step.selecting(column, rows.records())));
     }
 
-    /** Returns the prefilter for rows like these; empty unless the filter is their first step and a marker applies. */
+    /** Returns the prefilter for rows like these; empty unless they have no step but a selection, and a marker applies. */
     static Optional<Prefilter> of(ColumnRows rows, SerializablePredicate<Object> filter) {
         RowForm form = rows.records().form();
-        if (!rows.steps().isEmpty() || !rows.reads().rules().eliminatesCalls() || form.isNullable()) {
+        if (rows.steps().size() > 1
+                || !rows.steps().stream().allMatch(RowWork.Step::isSelection)
+                || !rows.reads().rules().eliminatesCalls()
+                || form.isNullable()) {
             return Optional.empty();
         }
         VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
         Optional<Marker> marker = vectorized.isPreferred()
                 ? Optional.of(vectorized)
-                : MemoizedFilter.of(rows, filter)
+                : Optional.of(rows)
+                        .filter(all -> all.steps().isEmpty()) // the filter must not be called for a rejected row
+                        .flatMap(all -> MemoizedFilter.of(all, filter))
                         .or(() -> vectorized.isUseful() ? Optional.of(vectorized) : Optional.empty());
         return marker.map(chosen -> new Prefilter(chosen, rows, filter));
     }
@@ -68,9 +77,20 @@ final class Prefilter {
         if (!isMarked) {
             marks.fill(1);
         }
+        if (earlier >= 0) {
+            intersect(rows.columns()[earlier].words(rows.end()), rows.end());
+        }
         Vector[] all = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
         all[all.length - 1] = marks;
         return rows.with(all, isMarked && marker.isExact() ? selected : called, rows.records());
+    }
+
+    private void intersect(long[] others, int count) {
+        marks.words(count); // expands a constant
+        long[] own = marks.open(count);
+        for (int row = 0; row < count; row++) {
+            own[row] &= others[row];
+        }
     }
 
     private boolean mark(Vector[] columns, int count) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.record.ColumnType;
@@ -94,5 +95,30 @@ final class StepSinkTest {
                     .isEqualTo(ROWS);
             assertThat(calls).containsOnly(String.valueOf(constant));
         }
+    }
+
+    @Test
+    void consecutiveFiltersBecomeOneSelection() throws Exception {
+        List<RowWork.Step> pending = new ArrayList<>();
+        ColumnSink end = new ColumnSink() {
+            @Override
+            public boolean accept(Object row) {
+                return calls.add(((Sale) row).id());
+            }
+
+            @Override
+            public int acceptAll(ColumnRows rows) throws Exception {
+                pending.addAll(rows.steps());
+                return rows.push(this);
+            }
+        };
+        SerializablePredicate<Sale> first = sale -> sale.id() > 700;
+        SerializablePredicate<Sale> second = sale -> sale.shop().endsWith("55");
+
+        assertThat(rows().offer(0, new StepSink.Filtering(first, new StepSink.Filtering(second, end))))
+                .isEqualTo(ROWS);
+
+        assertThat(pending).singleElement().matches(RowWork.Step::isSelection);
+        assertThat(calls).containsExactly(755, 855, 955);
     }
 }
