@@ -2,14 +2,17 @@ package io.evenkeel.parquet;
 
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableToLongFunction;
+import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -225,5 +228,46 @@ class ScanPruningTest {
                         .collect())
                 .isEmpty());
         assertThat(read.bytes()).isLessThan(ROWS);
+    }
+
+    @Test
+    void mapToPairIsPrunedLikeKeyByAndStillFails() {
+        assertPruned(rows -> {
+            assertThat(rows.mapToPair(row -> Pair.of("d" + row.digit(), row))
+                            .groupByKey()
+                            .flatMapValues(group -> group)
+                            .map(row -> (long) row.value().digit())
+                            .reduce(Long::sum))
+                    .contains(SUM);
+            assertThatThrownBy(
+                            rows.mapToPair(row -> Pair.of(1 / row.digit(), row)).groupByKey()::count)
+                    .hasRootCauseInstanceOf(ArithmeticException.class);
+        });
+    }
+
+    record Boxed(Integer digit, Long noise) {}
+
+    @Test
+    void aSelectionReadsWhatItComparesAndWhatIsUsedLater() {
+        assertPruned(rows -> assertThat(rows.keyBy(row -> 0)
+                        .latestByKey(Wide::digit)
+                        .map(row -> row.value().digit())
+                        .collect())
+                .containsExactly(9));
+        long noisiest = LongStream.range(0, ROWS)
+                .boxed()
+                .max(Comparator.comparing(n -> new SplittableRandom(n).nextLong()))
+                .orElseThrow();
+        read(session -> {
+            var rows = ParquetFiles.read(session, path()).records(Boxed.class).keyBy(row -> 0);
+            assertThat(rows.reduceByKey((a, b) -> a.digit() > b.digit() ? a : b)
+                            .keys()
+                            .explain())
+                    .contains("reads digit\n");
+            for (var selected : List.of(
+                    rows.latestByKey(Boxed::noise), rows.reduceByKey((a, b) -> a.noise() > b.noise() ? a : b))) {
+                assertThat(selected.map(row -> row.value().digit()).collect()).containsExactly((int) (noisiest % 10));
+            }
+        });
     }
 }

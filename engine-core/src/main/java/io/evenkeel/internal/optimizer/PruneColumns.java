@@ -108,7 +108,7 @@ final class PruneColumns extends OptionalRule {
     }
 
     private static KeyedInput inputOf(PlanNode node) {
-        return KeyedInput.of(node).orElseThrow();
+        return KeyedInput.of(node).orElseThrow().beforePairing();
     }
 
     private synchronized void markExecuted(PlanNode node, PlanNode chosen) {

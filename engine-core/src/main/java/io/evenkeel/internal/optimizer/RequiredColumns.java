@@ -54,8 +54,10 @@ final class RequiredColumns {
         }
         Map<PlanNode, ScannedRows> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
-            if (node instanceof ExchangeNode exchange && keepsValues(exchange)) {
-                wholeRecords(exchange).ifPresent(rows -> whole.put(exchange, rows));
+            if (node instanceof ExchangeNode exchange) {
+                wholeRecords(exchange)
+                        .filter(rows -> readToKeep(exchange).isPresent())
+                        .ifPresent(rows -> whole.put(exchange, rows));
             } else if (node instanceof PipeNode pipe && pipe.operator() instanceof TopOperator) {
                 wholeRecords(pipe.input()).ifPresent(rows -> whole.put(pipe.input(), rows));
             }
@@ -65,25 +67,30 @@ final class RequiredColumns {
             Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
             whole.forEach((node, rows) -> {
                 PartsRead ofNode = read.getOrDefault(node, PartsRead.ALL);
-                PartsRead ofValues = node instanceof ExchangeNode ? ofNode : ofNode.value();
+                PartsRead ofValues = node instanceof ExchangeNode exchange
+                        ? ofNode.and(readToKeep(exchange).orElseThrow())
+                        : ofNode.value();
                 found.put(node, rows.selection(ofValues).orElse(SameValue.function()));
             });
         }
         return found;
     }
 
-    /** Returns whether an exchange passes on its values, or some of them, without reading them. */
-    private static boolean keepsValues(ExchangeNode exchange) {
-        return exchange.combiner().map(Combiner::keepsFirstValue).orElse(true);
+    /** Returns what an exchange reads of its values if it passes them on, or some of them, unchanged. */
+    private static Optional<PartsRead> readToKeep(ExchangeNode exchange) {
+        return exchange.combiner().map(Combiner::readToSelect).orElse(Optional.of(PartsRead.NOTHING));
     }
 
     /** Returns the rows of the source if they are the values of a node. */
     private static Optional<ScannedRows> wholeRecords(PlanNode node) {
-        return KeyedInput.of(node)
-                .filter(input -> input.value() instanceof SameValue)
-                .map(KeyedInput::rows)
-                .filter(rows -> rows.determinism() != Determinism.INDETERMINATE)
-                .flatMap(RequiredColumns::records);
+        KeyedInput input = KeyedInput.of(node).orElse(null);
+        if (input == null || input.rows().determinism() == Determinism.INDETERMINATE) {
+            return Optional.empty();
+        } else if (input.pairing().isPresent()) {
+            return records(input.rows().inputs().get(0))
+                    .filter(rows -> input.beforePairing().value() instanceof SameValue);
+        }
+        return input.value() instanceof SameValue ? records(input.rows()) : Optional.empty();
     }
 
     /**
@@ -175,9 +182,10 @@ final class RequiredColumns {
     }
 
     private static PartsRead readByExchange(ExchangeNode exchange, PartsRead ofValues) {
-        PartsRead ofValue = keepsValues(exchange)
-                ? ofValues
-                : readBy(CombinerInputs.readers(exchange.combiner().orElseThrow()));
+        PartsRead ofValue = readToKeep(exchange)
+                .map(ofValues::and)
+                .orElseGet(
+                        () -> readBy(CombinerInputs.readers(exchange.combiner().orElseThrow())));
         return readBy(exchange.key()).and(FunctionReads.of(exchange.value()).read(ofValue));
     }
 
@@ -199,9 +207,9 @@ final class RequiredColumns {
             return ofRows.value().key().and(window.spec().partsRead());
         } else if (operator instanceof ReduceOperator.Cogroup) {
             return ofRows.value().side(side).each();
-        } else if (operator instanceof ReduceOperator.Pairs
-                || (operator instanceof ReduceOperator.Aggregate aggregate
-                        && aggregate.combiner().keepsFirstValue())) {
+        } else if (operator instanceof ReduceOperator.Aggregate aggregate) {
+            return aggregate.combiner().readToSelect().map(ofRows.value()::and).orElse(PartsRead.ALL);
+        } else if (operator instanceof ReduceOperator.Pairs) {
             return ofRows.value();
         }
         return operator instanceof ReduceOperator.Sort ? ofRows : PartsRead.ALL;

@@ -206,7 +206,7 @@ public final class SchemaLineage {
     }
 
     private Known combined(Combiner<Object, Object> combiner, Known pairs) {
-        boolean selectsValue = combiner.keepsFirstValue() || combiner.equals(GroupKeys.ORIGINAL);
+        boolean selectsValue = combiner.selectsValue() || combiner.equals(GroupKeys.ORIGINAL);
         // a reduce function returns a value of the same class, but perhaps a row of another schema
         boolean keepsClass = scope == Scope.ROW_CLASSES
                 && combiner instanceof ObjectCombiner<?, ?> own

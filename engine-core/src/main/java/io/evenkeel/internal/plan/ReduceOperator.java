@@ -143,7 +143,7 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public ReduceOperator partial() {
-            return combiner.keepsFirstValue() ? new Aggregate(combiner, splitter, true) : this;
+            return combiner.selectsValue() ? new Aggregate(combiner, splitter, true) : this;
         }
 
         @Override

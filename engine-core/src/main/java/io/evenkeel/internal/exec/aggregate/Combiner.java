@@ -1,6 +1,8 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.lambda.PartsRead;
 import java.io.Serializable;
+import java.util.Optional;
 
 /**
  * An aggregate function: it folds the values of a key into a state, and merges partial states. Merging must be
@@ -42,14 +44,14 @@ public sealed interface Combiner<V, C> extends Serializable
         return false;
     }
 
-    /** Returns whether a state is the first value of its key, of which the combiner reads nothing. */
-    default boolean keepsFirstValue() {
-        return false;
+    /** Returns the parts by which it compares values if it {@linkplain #selectsValue selects one}; otherwise empty. */
+    default Optional<PartsRead> readToSelect() {
+        return Optional.empty();
     }
 
     /** Returns whether a state is one of the values of its key, unchanged. */
     default boolean selectsValue() {
-        return false;
+        return readToSelect().isPresent();
     }
 
     /** Returns whether the result is known to be the same for every order of the values, without differences in rounding. */

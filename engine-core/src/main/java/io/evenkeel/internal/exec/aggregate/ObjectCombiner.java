@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
+import java.util.Optional;
 
 /**
  * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
@@ -65,13 +66,11 @@ public record ObjectCombiner<V, C>(
     }
 
     @Override
-    public boolean keepsFirstValue() {
-        return add instanceof Selection.First;
-    }
-
-    @Override
-    public boolean selectsValue() {
-        return create instanceof SameValue && Selection.of(this).isPresent();
+    public Optional<PartsRead> readToSelect() {
+        return create instanceof SameValue
+                ? Selection.of(this)
+                        .map(selection -> FunctionReads.of(selection.rank()).read(PartsRead.ALL))
+                : Optional.empty();
     }
 
     @Override
