@@ -18,6 +18,11 @@ import java.util.Map;
 record DropOperator<K, V>(EncodedRows keys, LongAccumulator dropped) implements Operator<Pair<K, V>, Pair<K, V>> {
 
     @Override
+    public boolean seesPartitions() {
+        return false;
+    }
+
+    @Override
     public String name() {
         return "drop " + keys.rows() + (keys.rows() == 1 ? " key" : " keys");
     }

@@ -67,6 +67,19 @@ final class AdaptiveReadsTest {
         }
     }
 
+    @Test
+    void aJoinIsSplitAlthoughKeysAreDroppedAfterIt() {
+        try (TestCluster cluster = cluster(1, 2)) {
+            var kept = halfUnderOneKey(cluster.session().range(0, ROWS))
+                    .join(names(cluster))
+                    .dropKeys(List.of(7L));
+
+            assertThat(kept.rows().count()).isEqualTo(ROWS / 2 - ROWS / 500);
+            assertThat(kept.dropped().value()).isEqualTo(ROWS / 2 + ROWS / 500);
+            assertThat(adapted(cluster, "split")).isNotEmpty();
+        }
+    }
+
     /** The most records of a task of a stage, as a multiple of the median. */
     private static double worst(TestCluster cluster, StageId stage) {
         List<Long> read = cluster.events(EngineEvent.TaskEnded.class)
