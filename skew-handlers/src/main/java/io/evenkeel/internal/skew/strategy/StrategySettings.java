@@ -18,7 +18,7 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
             "Maximum memory size, as uncompressed objects, of a side that a broadcast hint"
-                    + " broadcasts. A larger side is shuffled.");
+                    + " or the optimizer broadcasts. A larger side is shuffled.");
 
     public static final Setting<ByteSize> SMALL_FILES = Setting.size(
             "evenkeel.join.broadcast.maxFiles",
