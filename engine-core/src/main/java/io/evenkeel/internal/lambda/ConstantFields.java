@@ -38,8 +38,7 @@ final class ConstantFields {
                 && isAssignedAfter(
                         field,
                         before -> before instanceof MethodInsnNode call
-                                && JdkCalls.isCollectionFactory(
-                                        call.owner, call.name.equals("copyOf") ? "of" : call.name));
+                                && JdkCalls.returnsImmutableCollection(call.owner, call.name));
     }
 
     /** Returns whether the field is a private lookup table: a new array of values, of which all code only loads elements. */

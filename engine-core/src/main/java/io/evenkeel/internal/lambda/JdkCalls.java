@@ -103,7 +103,11 @@ final class JdkCalls {
         this.values = values;
     }
 
-    static boolean isCollectionFactory(String owner, String name) {
+    static boolean returnsImmutableCollection(String owner, String name) {
+        return isCollectionFactory(owner, name) || (COLLECTIONS.contains(owner) && name.equals("copyOf"));
+    }
+
+    private static boolean isCollectionFactory(String owner, String name) {
         return COLLECTIONS.contains(owner) && (name.equals("of") || name.equals("ofEntries"));
     }
 

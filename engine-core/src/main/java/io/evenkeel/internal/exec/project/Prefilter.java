@@ -62,12 +62,13 @@ final class Prefilter {
             return Optional.empty();
         }
         VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
-        Optional<Marker> marker = vectorized.isPreferred()
-                ? Optional.of(vectorized)
-                : Optional.of(rows)
-                        .filter(all -> all.steps().isEmpty()) // the filter must not be called for a rejected row
-                        .flatMap(all -> MemoizedFilter.of(all, filter))
-                        .or(() -> vectorized.isUseful() ? Optional.of(vectorized) : Optional.empty());
+        // A memoised filter must not be called for a row that an earlier one has rejected.
+        Optional<Marker> marker = vectorized.isPreferred() || !rows.steps().isEmpty()
+                ? Optional.empty()
+                : MemoizedFilter.of(rows, filter);
+        if (marker.isEmpty() && (vectorized.isPreferred() || vectorized.isUseful())) {
+            marker = Optional.of(vectorized);
+        }
         return marker.map(chosen -> new Prefilter(chosen, rows, filter));
     }
 
