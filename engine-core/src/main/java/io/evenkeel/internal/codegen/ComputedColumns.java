@@ -153,6 +153,7 @@ public record ComputedColumns(
                 if (!writers[i].resolve(columns, positions, count)) {
                     return null;
                 }
+                all[i].settle(rows); // null flags and scales are usually constant
             }
             return all;
         } catch (Exception e) {

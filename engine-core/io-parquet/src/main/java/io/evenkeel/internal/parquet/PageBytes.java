@@ -2,6 +2,7 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.vector.Words;
+import java.util.Arrays;
 
 /**
  * A range of a buffer that is read sequentially. The buffer has {@link Slices#SLACK} bytes of padding after it.
@@ -98,10 +99,30 @@ final class PageBytes {
         into.pointInto(array);
         int[] starts = into.starts();
         int[] lengths = into.lengths();
-        for (int i = 0; i < count; i++) {
-            int length = width == 0 ? (int) Words.get(array, take(Integer.BYTES)) : width;
-            starts[i] = take(length);
-            lengths[i] = length;
+        if (width == 0) {
+            slicePrefixed(starts, lengths, count);
+            return;
         }
+        int start = take((long) width * count);
+        Arrays.fill(lengths, 0, count, width);
+        for (int i = 0; i < count; i++) {
+            starts[i] = start + i * width;
+        }
+    }
+
+    /** A length that is cut off is read from the padding, and exceeds the bytes that remain. */
+    private void slicePrefixed(int[] starts, int[] lengths, int count) {
+        int at = position;
+        for (int i = 0; i < count; i++) {
+            int length = (int) Words.get(array, at);
+            at += Integer.BYTES;
+            if (length < 0 || length > end - at) {
+                throw new EndedException();
+            }
+            starts[i] = at;
+            lengths[i] = length;
+            at += length;
+        }
+        position = at;
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.vector.Words;
 import java.math.BigDecimal;
@@ -128,14 +129,38 @@ final class WordDecodings {
      */
     private record Decimals(boolean isLittleEndian, int scale, int dropped, long divisor, long inverse)
             implements WordParser {
+
+        /** The usual values have at most eight bytes, and keep their scale. */
+        @Override
+        public int parseAll(Slices slices, int from, int to, long[] unscaled, long[] scales, int at) {
+            byte[] bytes = slices.bytes();
+            int[] starts = slices.starts();
+            int[] lengths = slices.lengths();
+            int row = from;
+            for (int end = dropped == 0 ? to : from; row < end; row++) {
+                int length = lengths[row];
+                long value = leading(Words.get(bytes, starts[row]), length);
+                if (length < 1 || length > Long.BYTES || value >= DECIMAL_BOUND || value <= -DECIMAL_BOUND) {
+                    break;
+                }
+                unscaled[at + row] = value;
+                scales[at + row] = scale;
+            }
+            return WordParser.super.parseAll(slices, row, to, unscaled, scales, at);
+        }
+
+        /** Returns the signed value of a number of up to eight bytes, or the high word of a longer one. */
+        private long leading(long word, int length) {
+            int unused = -Byte.SIZE * length; // a shift counts modulo 64
+            return (isLittleEndian ? word << unused : Long.reverseBytes(word)) >> unused;
+        }
+
         @Override
         public boolean parse(byte[] bytes, int start, int length, long[] unscaled, long[] scales, int at) {
             if (length < 1 || length > 2 * Long.BYTES) {
                 return false;
             }
-            long word = Words.get(bytes, start);
-            int unused = -Byte.SIZE * length; // a shift counts modulo 64
-            long leading = (isLittleEndian ? word << unused : Long.reverseBytes(word)) >> unused;
+            long leading = leading(Words.get(bytes, start), length);
             long high = length > Long.BYTES ? leading : leading >> (Long.SIZE - 1);
             long low = length > Long.BYTES ? Long.reverseBytes(Words.get(bytes, start + length - Long.BYTES)) : leading;
             long quotient = dropped == 0 ? low : (low >>> dropped | high << -dropped) * inverse;

@@ -65,7 +65,13 @@ class WordDecodingsTest {
             Object value = Decoding.value(reading.decoding(), physical);
             long[] first = new long[1];
             long[] second = new long[1];
-            boolean isParsed = Objects.requireNonNull(reading.words()).parse(bytes, 0, length, first, second, 0);
+            Slices slices = new Slices(1);
+            slices.pointInto(bytes);
+            slices.lengths()[0] = length;
+            WordParser parser = Objects.requireNonNull(reading.words());
+            boolean isParsed = i % 2 == 0
+                    ? parser.parse(bytes, 0, length, first, second, 0)
+                    : parser.parseAll(slices, 0, 1, first, second, 0) == 1;
             assertThat(isParsed).as("%s", value).isEqualTo(logical.fits(value) && length <= 16);
             if (isParsed) {
                 assertThat(new long[] {first[0], second[0]})

@@ -248,7 +248,7 @@ final class FieldColumn {
     }
 
     /**
-     * Writes the elements of some lists, whose syntax is valid, from a position on, and stores their ends.
+     * Writes the elements of some lists from a position on, and stores the ends of those before the first with invalid syntax.
      *
      * @return the position of the first element that is rejected, or the one after the last
      */
@@ -264,7 +264,8 @@ final class FieldColumn {
                     : PlainValues.behindBlanks(bytes, lists.written.starts()[row] + 1);
             while (at >= 0 && bytes[at] != ']') {
                 int end = found.take(lines, at, count);
-                if (end == PlainValues.UNUSUAL || ++count == MOST_ELEMENTS) {
+                at = end == PlainValues.UNUSUAL ? end : PlainValues.nextElement(bytes, end);
+                if (at == PlainValues.UNUSUAL || ++count == MOST_ELEMENTS) {
                     int read = count == 0 ? 0 : read(lines, position, count);
                     position += read;
                     if (read < MOST_ELEMENTS) {
@@ -273,8 +274,6 @@ final class FieldColumn {
                     found.clear(lines, MOST_ELEMENTS);
                     count = 0;
                 }
-                at = PlainValues.behindBlanks(bytes, end);
-                at = bytes[at] == ',' ? PlainValues.behindBlanks(bytes, at + 1) : at;
             }
             lists.ends[row] = position + count;
         }

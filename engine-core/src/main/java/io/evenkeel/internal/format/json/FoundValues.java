@@ -12,12 +12,16 @@ final class FoundValues {
     private final Slices slices;
     private final boolean isScalar;
 
+    /** Whether lists have child vectors. Their syntax is then checked when their elements are found. */
+    private final boolean hasElements;
+
     /** Finds the fields of nested rows that are split; null for other values. */
     private final @Nullable PlainLines nested;
 
     FoundValues(ValueReader reader, ComponentWriter column, int most) {
         this.slices = new Slices(most);
         this.isScalar = InferredValue.unchecked(reader) instanceof ValueReader.OfScalar;
+        this.hasElements = column.list() != null;
         this.nested = column.isNested()
                 ? new PlainLines(((ValueReader.OfRow) reader).reader(), column::property, most, false)
                 : null;
@@ -46,6 +50,9 @@ final class FoundValues {
 
     private int any(LinesAhead lines, int start, int row) {
         byte[] bytes = lines.bytes();
+        if (hasElements && bytes[start] == '[') {
+            return PlainValues.uncheckedList(lines, start);
+        }
         boolean hasFields = bytes[start] == '{' && bytes[PlainValues.behindBlanks(bytes, start + 1)] != '}';
         return nested != null && hasFields ? nested.object(lines, start, row) : PlainValues.any(lines, start, 0);
     }

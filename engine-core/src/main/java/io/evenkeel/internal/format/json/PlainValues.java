@@ -61,6 +61,37 @@ final class PlainValues {
         return UNUSUAL;
     }
 
+    /**
+     * Returns where a list ends if it is valid, which the caller has yet to check: at the first closing bracket, unless that is in a
+     * string or follows an opening bracket or a backslash. Such a list is left to {@link #any}.
+     */
+    static int uncheckedList(LinesAhead lines, int start) {
+        byte[] bytes = lines.bytes();
+        long quotes = 0;
+        for (int at = start + 1; ; at += Long.BYTES) {
+            long word = Words.get(bytes, at);
+            long marks = Words.zeros(word ^ ('[' * Words.ONES))
+                    | Words.zeros(
+                            (word | Words.ONES) ^ (']' * Words.ONES)) // or the backslash, which precedes it in ASCII
+                    | Words.zeros(word ^ ('\n' * Words.ONES));
+            quotes ^= Words.zeros(word ^ ('"' * Words.ONES)) & (marks ^ (marks - 1));
+            if (marks != 0) {
+                int end = at + (Long.numberOfTrailingZeros(marks) >>> 3);
+                return bytes[end] == ']' && Long.bitCount(quotes) % 2 == 0 ? end + 1 : any(lines, start, 0);
+            }
+        }
+    }
+
+    /** Returns the start of the element that follows one with the given end, or else the offset of the closing bracket. */
+    static int nextElement(byte[] bytes, int end) {
+        int mark = behindBlanks(bytes, end);
+        if (bytes[mark] != ',') {
+            return bytes[mark] == ']' ? mark : UNUSUAL;
+        }
+        int next = behindBlanks(bytes, mark + 1);
+        return bytes[next] == ']' ? UNUSUAL : next;
+    }
+
     /** Returns the offset after a name and its colon. */
     static int behindName(LinesAhead lines, int start) {
         byte[] bytes = lines.bytes();

@@ -197,13 +197,7 @@ public final class ComponentWriter {
         long[] second = logical.second() < 0
                 ? first
                 : writers[logical.second()].vector().open(at + to);
-        byte[] bytes = slices.bytes();
-        int[] starts = slices.starts();
-        int[] lengths = slices.lengths();
-        int row = from;
-        while (row < to && parser.parse(bytes, starts[row], lengths[row], first, second, at + row)) {
-            row++;
-        }
+        int row = parser.parseAll(slices, from, to, first, second, at);
         if (logical.overflow() >= 0) {
             Arrays.fill(value.vector().open(at + to), at + from, at + row, 0);
         }

@@ -22,6 +22,9 @@ final class ScanVectors {
     /** The columns of the null flags. */
     private final BitSet flags = new BitSet();
 
+    /** The scales and the overflow columns of decimals. Operators do not copy a constant column row by row. */
+    private final BitSet oftenConstant = new BitSet();
+
     /** The flags that have been 0, and the loops that treat the other boxed numbers of a row as primitives. */
     private final BitSet hasNulls = new BitSet();
 
@@ -44,6 +47,10 @@ final class ScanVectors {
                 .forEach(column -> writers[column] = new VectorWriter(types[column], usage, sizes));
         if (layout.form() instanceof RowForm.OrNull nullable) {
             flags.set(nullable.number());
+            if (nullable.form() instanceof RowForm.Logical decimal && decimal.overflow() >= 0) {
+                oftenConstant.set(decimal.second());
+                oftenConstant.set(decimal.overflow());
+            }
         }
     }
 
@@ -85,7 +92,7 @@ final class ScanVectors {
         for (int column = 0; column < columns.length; column++) {
             if (written != null && !written.get(column)) {
                 columns[column] = new Vector();
-            } else if (flags.get(column)) {
+            } else if (flags.get(column) || oftenConstant.get(column)) {
                 columns[column].settle(size);
             }
             if (flags.get(column) && !hasNulls.get(column) && !columns[column].isAlwaysSet()) {

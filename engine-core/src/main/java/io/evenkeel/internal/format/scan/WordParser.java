@@ -13,4 +13,19 @@ public interface WordParser {
      * @return false if the reader's general parser has to decide
      */
     boolean parse(byte[] bytes, int start, int length, long[] first, long[] second, int position);
+
+    /**
+     * Parses the slices {@code from..to} into their indexes plus {@code at}, and returns the first that it does not accept. A parser
+     * that costs less than a call overrides this with a loop of its own.
+     */
+    default int parseAll(Slices slices, int from, int to, long[] first, long[] second, int at) {
+        byte[] bytes = slices.bytes();
+        int[] starts = slices.starts();
+        int[] lengths = slices.lengths();
+        int row = from;
+        while (row < to && parse(bytes, starts[row], lengths[row], first, second, at + row)) {
+            row++;
+        }
+        return row;
+    }
 }

@@ -56,8 +56,29 @@ class LineColumnsTest {
             "[]",
             "[1, {\"a\": [\"b\", false], \"c\":{}}]");
 
+    /** The valid ones come first. */
+    private static final List<String> LISTS = List.of(
+            "[ ]",
+            "null",
+            "[{'sku':'a','count':1}, null ,{'count':2}]",
+            "[{'sku':']','count':1}]",
+            "[{'sku':'\\']','count':1}]",
+            "[{'count':1,'x':[2]}]",
+            "[null,]",
+            "[,null]",
+            "[null null]",
+            "[{'count':1}{'count':1}]",
+            "[{'count':1]",
+            "[{'count':01}]",
+            "[nul]",
+            "[null");
+
+    private static final int VALID_LISTS = 6;
+
     @TempDir
     Path directory;
+
+    record Item(@Nullable String sku, int count) {}
 
     record Line(
             int id,
@@ -66,6 +87,7 @@ class LineColumnsTest {
             @Nullable Long boxed,
             @Nullable LocalDate day,
             boolean good,
+            @Nullable List<Item> items,
             int part) {}
 
     /** Names have one hash code, so that their dictionary gives up. */
@@ -80,6 +102,9 @@ class LineColumnsTest {
                 "\"boxed\" : " + (id % 5 == 0 ? "null" : String.valueOf(id % 7)),
                 "\"Day\":\"" + LocalDate.ofEpochDay(id % 50) + '"',
                 "\"good\":" + random.nextBoolean(),
+                "\"items\":"
+                        + LISTS.get(random.nextInt(random.nextInt(rarity) == 0 ? LISTS.size() : VALID_LISTS))
+                                .replace('\'', '"'),
                 "\"more\":" + VALUES.get(random.nextInt(VALUES.size()))));
         if (random.nextInt(rarity) == 0) {
             fields.set(
