@@ -17,6 +17,9 @@ import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Describes a bean as if it were a record: its fields are the components, and its constructor creates an instance as Kryo
@@ -32,10 +35,40 @@ final class BeanShapes {
     /** Deeper nesting is left to Kryo, which also ends the search in a class that contains itself. */
     private static final int MAX_DEPTH = 4;
 
+    private static final ClassValue<Boolean> IS_BEAN = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return isBean(type, 0);
+        }
+    };
+
+    static final ClassValue<Boolean> IS_PLAIN = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.getSuperclass() == Object.class
+                    && isBean(type)
+                    && !ClassTraits.resolvesOnRead(type)
+                    && ClassTraits.fields(type).noneMatch(field -> Modifier.isTransient(field.getModifiers()))
+                    && ClassFiles.code(type, "<init>", "()V")
+                            .filter(code ->
+                                    Arrays.stream(code.instructions.toArray()).allMatch(BeanShapes::isInitialisation))
+                            .isPresent();
+        }
+    };
+
     private BeanShapes() {}
 
+    /** Accepts the call of the superclass's constructor, and what assigns constants to fields. */
+    private static boolean isInitialisation(AbstractInsnNode next) {
+        return next instanceof MethodInsnNode call
+                ? call.owner.equals("java/lang/Object") && call.name.equals("<init>")
+                : next.getOpcode() <= Opcodes.ALOAD
+                        || List.of(Opcodes.GETSTATIC, Opcodes.PUTFIELD, Opcodes.RETURN)
+                                .contains(next.getOpcode());
+    }
+
     static boolean isBean(Class<?> type) {
-        return isBean(type, 0);
+        return IS_BEAN.get(type);
     }
 
     private static boolean isBean(Class<?> type, int depth) {

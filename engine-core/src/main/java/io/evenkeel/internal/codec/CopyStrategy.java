@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * The strategy by which {@link ValueCopier} copies the objects of one class. Immutable.
  *
- * @param fields the instance fields, for {@link Kind#FIELDS} and for application classes that are immutable
+ * @param fields the instance fields, for application classes other than mutable records
  * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}, if it may return
  *     another object
  */
@@ -46,6 +46,8 @@ record CopyStrategy(
         RECORD,
         /** An application class, copied field by field without calling a constructor. */
         FIELDS,
+        /** A plain bean whose fields all have immutable values, copied by a {@link BeanCopier}. */
+        FLAT_BEAN,
         /** A class whose fields are not accessible, copied through its methods or by Java serialization. */
         LIBRARY
     }
@@ -111,6 +113,9 @@ record CopyStrategy(
         if (fields.stream()
                 .allMatch(field -> Modifier.isFinal(field.getModifiers()) && isDeeplyImmutable(field.getType(), 0))) {
             return new CopyStrategy(Kind.SHARED, fields, null, null);
+        }
+        if (fields.stream().allMatch(field -> isImmutable(field.getType())) && RecordShape.isPlainBean(type)) {
+            return new CopyStrategy(Kind.FLAT_BEAN, fields, null, null);
         }
         return type.isRecord()
                 ? new CopyStrategy(Kind.RECORD)

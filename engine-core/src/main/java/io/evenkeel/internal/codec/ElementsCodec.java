@@ -36,21 +36,21 @@ final class ElementsCodec {
         if (size == 0) {
             return;
         }
-        Codec<Object> codec = common(values);
-        registry.tags().writeReference(codec, out);
-        int written = 0;
-        for (Object value : values) {
-            codec.write(value, out);
-            written++;
+        Object[] elements = values.toArray(); // iterating over a hash table twice would miss the cache twice
+        if (elements.length != size) {
+            throw new IllegalStateException(
+                    "a collection of size " + size + " returned " + elements.length + " elements");
         }
-        if (written != size) {
-            throw new IllegalStateException("a collection of size " + size + " returned " + written + " elements");
+        Codec<Object> codec = common(elements);
+        registry.tags().writeReference(codec, out);
+        for (Object value : elements) {
+            codec.write(value, out);
         }
     }
 
     /** Returns the codec of the first element if it accepts all elements. */
-    private Codec<Object> common(Collection<?> values) {
-        Codec<Object> codec = registry.forValue(values.iterator().next());
+    private Codec<Object> common(Object[] values) {
+        Codec<Object> codec = registry.forValue(values[0]);
         for (Object value : values) {
             if (!codec.accepts(value)) {
                 return registry.tagged();

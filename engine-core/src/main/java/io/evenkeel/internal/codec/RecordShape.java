@@ -88,6 +88,16 @@ public record RecordShape(
         return BeanShapes.isBean(type);
     }
 
+    /** Returns whether a type is a single immutable value, or a plain record of such. */
+    public static boolean isImmutable(Class<?> type) {
+        return BeanShapes.isImmutable(type);
+    }
+
+    /** Returns whether a class is a bean whose fields are all that it has, and whose creation runs no code but assignments. */
+    public static boolean isPlainBean(Class<?> type) {
+        return BeanShapes.IS_PLAIN.get(type);
+    }
+
     /** Returns the fields of the components, in their order. */
     public List<Field> fields() {
         if (!type.isRecord()) {

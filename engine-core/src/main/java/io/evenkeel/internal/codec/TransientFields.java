@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds transient fields, which a copy loses, in the application's objects within a value. Stateless. */
@@ -32,6 +33,15 @@ final class TransientFields {
         }
     };
 
+    /** Known per class, because a failing test for an interface scans all supertypes. */
+    private static final ClassValue<Boolean> IS_CONTAINER = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Stream.of(Collection.class, Map.class, Map.Entry.class, Optional.class, Object[].class)
+                    .anyMatch(container -> container.isAssignableFrom(type));
+        }
+    };
+
     private TransientFields() {}
 
     /** Returns whether a value has one, or is too large to search. */
@@ -48,7 +58,7 @@ final class TransientFields {
         if (fields == null) {
             return FOUND;
         }
-        Collection<?> elements = elementsOf(value);
+        Collection<?> elements = IS_CONTAINER.get(value.getClass()) ? elementsOf(value) : List.of();
         if (fields.isEmpty() && elements.isEmpty()) {
             return budget;
         }

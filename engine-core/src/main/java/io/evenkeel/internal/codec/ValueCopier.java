@@ -69,6 +69,7 @@ public final class ValueCopier {
         return switch (strategy.kind()) {
             case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
+            case FLAT_BEAN -> (T) BeanCopier.of(value.getClass()).copy(value);
             default -> (T) new ValueCopier(object -> {}, true, detachesGroups).copyRoot(strategy, value);
         };
     }
@@ -146,6 +147,7 @@ public final class ValueCopier {
             case PRIMITIVE_ARRAY -> remember(value, copyPrimitives(value));
             case OBJECT_ARRAY -> copyArray((Object[]) value);
             case RECORD -> copyRecord(value);
+            case FLAT_BEAN -> remember(value, BeanCopier.of(value.getClass()).copy(value));
             case FIELDS -> copyFields(strategy, value);
             case LIBRARY -> copyLibraryValue(value);
         };

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Estimates the size of immutable values, quickly enough to do so for every row: numbers, strings, times, enums and records of
  * these. Stateless.
  */
-final class ImmutableSizes {
+public final class ImmutableSizes {
     /** The size of any other value. */
-    static final long UNKNOWN = -1;
+    public static final long UNKNOWN = -1;
 
     private static final int OBJECT_BYTES = 48;
     private static final int MAX_DEPTH = 4;
@@ -44,7 +44,7 @@ final class ImmutableSizes {
     }
 
     /** Returns the size of a value in bytes, or {@link #UNKNOWN}. */
-    static long of(@Nullable Object value) {
+    public static long of(@Nullable Object value) {
         return of(value, 0);
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.memory.ObjectSizes;
@@ -9,6 +10,7 @@ import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -183,19 +185,42 @@ public final class RowValues {
     private void add(int index, Object value) throws Exception {
         RowWork.Input input = inputs[index];
         Object taken = input.function() == null ? value : input.function().apply(value);
-        RowWork.Kind kind = input.kind();
-        if (kind == RowWork.Kind.LONG && taken instanceof Long number) {
-            longs[index][size] = number;
-        } else if (kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND) {
-            addDouble(index, kind, (Double) taken);
-        } else if (kind != RowWork.Kind.CALLED) {
+        if (set(index, size, taken)) {
             long bytes = ImmutableSizes.of(taken);
             hadMutable |= bytes == ImmutableSizes.UNKNOWN;
             addedBytes += Math.max(0, bytes);
-            putOther(index, size, taken);
         }
     }
 
+    /** Stores an input of a row, and returns whether it is retained as an object. */
+    @CanIgnoreReturnValue
+    public boolean set(int input, int row, @Nullable Object value) {
+        RowWork.Kind kind = inputs[input].kind();
+        if (kind == RowWork.Kind.LONG && value instanceof Long number) {
+            longs[input][row] = number;
+        } else if (kind == RowWork.Kind.DOUBLE) {
+            doubles[input][row] = (Double) Objects.requireNonNull(value);
+        } else if (kind == RowWork.Kind.SUMMAND) {
+            doubles[input][row] = RowWork.summand((Double) value);
+        } else if (kind != RowWork.Kind.CALLED) {
+            putOther(input, row, value);
+            return true;
+        }
+        return false;
+    }
+
+    /** Returns an input of any kind as the object that {@link #set} takes. It must not be {@link #late}. */
+    public @Nullable Object boxed(int input, int row) {
+        return switch (inputs[input].kind()) {
+            case CALLED -> true;
+            case DOUBLE -> Double.valueOf(doubles[input][row]);
+            case SUMMAND ->
+                Double.compare(doubles[input][row], RowWork.summand(null)) == 0
+                        ? null
+                        : Double.valueOf(doubles[input][row]);
+            case LONG, OBJECT, LATE -> value(input, row);
+        };
+    }
     /** Returns whether {@link #add} has ever stored an object that may be mutable. */
     public boolean hadMutable() {
         return hadMutable;
@@ -213,10 +238,6 @@ public final class RowValues {
                 .<@Nullable Object>mapToObj(input -> value(input, row))
                 .toList();
         return objects.size() == 1 ? objects.get(0) : objects;
-    }
-
-    private void addDouble(int index, RowWork.Kind kind, Double number) {
-        doubles[index][size] = kind == RowWork.Kind.DOUBLE ? number : RowWork.summand(number);
     }
 
     void putOther(int input, int row, @Nullable Object value) {

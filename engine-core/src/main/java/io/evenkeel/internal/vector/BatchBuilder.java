@@ -142,6 +142,11 @@ public final class BatchBuilder {
         return size;
     }
 
+    /** Returns the length of the variable-width values of the rows. */
+    public long bytes() {
+        return bytes;
+    }
+
     /** Returns whether the caller should consume the batch before it adds more rows. */
     public boolean isFull() {
         return size >= Batch.MAX_ROWS || bytes >= MAX_BYTES;

@@ -2,8 +2,11 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
+import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
@@ -33,7 +36,11 @@ public final class AggregatedRows implements Records<Object> {
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
         try {
             try (BatchSource pairs = inputs.batchesWithObjects(0)) {
-                aggregation.merge(pairs);
+                if (!(pairs instanceof ReadAhead.Source) && gainsFromPartitions(inputs)) {
+                    aggregation.mergeByPartition(pairs, inputs.pairType(0), inputs.heldBytes() / 2);
+                } else {
+                    aggregation.merge(pairs);
+                }
             }
             aggregation.finish();
             return of(aggregation);
@@ -41,6 +48,21 @@ public final class AggregatedRows implements Records<Object> {
             Closing.after(e, aggregation);
             throw e;
         }
+    }
+
+    /** Returns whether the states are many objects that are not split into columns, and are likely to fit into a buffer. */
+    private static boolean gainsFromPartitions(ReduceInputs inputs) {
+        long bytes = inputs.bytes(0);
+        return bytes >= HashAggregation.MIN_PARTITIONED_BYTES / StateSizes.OBJECT_FACTOR
+                && bytes <= inputs.heldBytes() / 4
+                && KeyKind.of(inputs.keyType()) != KeyKind.OBJECT
+                && hasEncodedObjects(inputs.pairType(0).parts().get(1));
+    }
+
+    private static boolean hasEncodedObjects(RowType type) {
+        return type.kind() == RowType.Kind.ENCODED
+                ? type.mayHoldObjects()
+                : type.parts().stream().anyMatch(AggregatedRows::hasEncodedObjects);
     }
 
     /** Reads, aggregates and closes rows that include all rows of their keys. */

@@ -1,9 +1,12 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.spill.SpillContext;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Pair;
 import java.util.function.Consumer;
 
 /**
@@ -18,5 +21,11 @@ public record AggregationContext(
     /** Returns the services of a running task. */
     public static AggregationContext of(TaskContext task, SpillContext spills) {
         return new AggregationContext(task.codecs(), spills, task::checkCancelled, FailureReport.of(task)::failedAt);
+    }
+
+    /** Reports the key and the inputs at which the combiner has failed, in place of an input row that is gone. */
+    @SuppressWarnings("NullAway") // keys and values may be null
+    void reportFailure(Batch keys, RowValues values, int row) {
+        onFailedRow.accept(new Pair<>(keys.value(row), values.objects(row)));
     }
 }

@@ -17,10 +17,9 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
-import io.evenkeel.record.Pair;
+import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * pure and takes immutable values. Its failure is then reported with the key and those values, because the input row is gone.
  * Any other row is aggregated before the next one is read. So are all while the table finds the objects of their keys faster than
  * these are encoded.
+ *
+ * <p>If the states of a partial aggregation grow with its rows, the immutable values of columnar rows are held back in a {@link
+ * DeferredRows}, also from an impure combiner.
  */
 class AggregationInput implements ColumnSink {
 
@@ -56,7 +58,13 @@ class AggregationInput implements ColumnSink {
     private boolean hasPrimitiveInputs;
 
     private final Combiner<Object, Object> combiner;
-    private final Consumer<Object> onFailedRow;
+    private final AggregationContext context;
+    private final RowWork work;
+
+    /** Holds back the rows once the states have become many and large; null before that, and after it has declined rows. */
+    private @Nullable DeferredRows partitioned;
+
+    private boolean mayPartition = true;
 
     /** Whether the table has outgrown the CPU cache. The combiner is analysed only then. */
     private boolean isLarge;
@@ -82,12 +90,12 @@ class AggregationInput implements ColumnSink {
             AggregationContext context) {
         CodecRegistry codecs = context.codecs();
         this.combiner = combiner;
-        this.onFailedRow = context.onFailedRow();
+        this.context = context;
         this.aggregation = aggregation;
         this.keyOf = keyOf;
         this.valueOf = valueOf;
         this.inputs = CombinerInputs.of(combiner).orElse(List.of());
-        RowWork work = new RowWork(List.of(), keyOf, valueOf, inputs);
+        this.work = new RowWork(List.of(), keyOf, valueOf, inputs);
         this.keys = BatchBuilder.ofKeys(codecs);
         this.values = new RowValues(work, BATCH_ROWS);
         this.columnKeys = new ColumnKeys(work, keys, codecs);
@@ -122,7 +130,7 @@ class AggregationInput implements ColumnSink {
                 || (hasPrimitiveInputs ? values.hasOthers(0) : values.hadMutable())
                 || values.addedBytes() > MAX_BUFFERED_BYTES) {
             flush();
-            buffers &= hasPrimitiveInputs || defersObjects();
+            buffers &= hasPrimitiveInputs || partitioned != null || defersObjects();
         }
     }
 
@@ -138,7 +146,8 @@ class AggregationInput implements ColumnSink {
             isLarge = true;
             isDeferrable = !inputs.isEmpty() && combiner.isDeferrable();
         }
-        buffers = (hasPrimitiveInputs || defersObjects()) && !GroupByHash.prefersObject(keyKind, key, groups);
+        buffers = partitioned != null
+                || ((hasPrimitiveInputs || defersObjects()) && !GroupByHash.prefersObject(keyKind, key, groups));
         if (buffers) {
             keys.add(key);
             buffer(value);
@@ -149,6 +158,16 @@ class AggregationInput implements ColumnSink {
         }
     }
 
+    /** Only for columnar rows. Their functions are pure, so they share no state with the combiner. */
+    private void partitionIfDue() {
+        if (mayPartition && aggregation.gainsFromPartitions()) {
+            mayPartition = false;
+            if (!hasPrimitiveInputs && CombiningLoops.takes(combiner)) {
+                partitioned = new DeferredRows(aggregation, work, context);
+            }
+        }
+    }
+
     private boolean defersObjects() {
         return isDeferrable && !values.hadMutable() && !aggregation.writesSingleRows();
     }
@@ -156,10 +175,20 @@ class AggregationInput implements ColumnSink {
     /** Ends the input of the aggregation. */
     void finish() throws Exception {
         flush();
+        if (partitioned != null) {
+            partitioned.drain();
+        }
         aggregation.finish();
     }
 
-    @SuppressWarnings("NullAway") // keys and values may be null
+    /** Frees the memory of the aggregation, and of the rows that were held back. */
+    final void release() throws IOException {
+        if (partitioned != null) {
+            partitioned.close();
+        }
+        aggregation.close();
+    }
+
     private void flush() throws Exception {
         if (values.size() > 0) {
             boolean onlyLastCanFail = hasPrimitiveInputs;
@@ -168,7 +197,7 @@ class AggregationInput implements ColumnSink {
                 add(rowKeys);
             } catch (FailedRowException e) {
                 if (!onlyLastCanFail) {
-                    onFailedRow.accept(new Pair<>(rowKeys.value(e.at()), values.objects(e.at())));
+                    context.reportFailure(rowKeys, values, e.at());
                 }
                 throw e.reason();
             }
@@ -181,8 +210,14 @@ class AggregationInput implements ColumnSink {
             hasPrimitiveInputs = false;
             buffers = false;
         }
-        aggregation.add(rowKeys, values);
-        if (aggregation.passesThrough()) {
+        if (partitioned != null && !partitioned.add(rowKeys, values)) {
+            partitioned = null;
+            buffers = false;
+        }
+        if (partitioned == null) {
+            aggregation.add(rowKeys, values);
+        }
+        if (partitioned != null || aggregation.passesThrough()) {
             keys.clear();
         } else {
             keys.recycle();
@@ -206,6 +241,7 @@ class AggregationInput implements ColumnSink {
                 return start; // functions that run on columns are pure, so they may run again
             }
             if (rowKeys != null) {
+                partitionIfDue();
                 add(rowKeys);
             }
         }

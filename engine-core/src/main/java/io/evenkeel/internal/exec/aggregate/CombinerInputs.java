@@ -69,7 +69,7 @@ public final class CombinerInputs {
     }
 
     /** Returns the parts of any row that they read. */
-    static PartsRead partsRead(SerializableFunction<Object, Object> value, List<Input> inputs) {
+    public static PartsRead partsRead(SerializableFunction<Object, Object> value, List<Input> inputs) {
         PartsRead ofValue = inputs.isEmpty() ? PartsRead.ALL : PartsRead.NOTHING;
         for (Input input : inputs) {
             ofValue = ofValue.and(input.partsRead());

@@ -6,7 +6,6 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.FunctionKey;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
@@ -35,7 +34,7 @@ abstract class CombiningLoops {
         private final Combiner<?, ?> combiner;
         private @Nullable CombiningLoops last;
         private @Nullable LateValues values;
-        private @Nullable Class<?> type;
+        private @Nullable WordLayout layout;
 
         /** @param combiner one that {@link #takes} accepts */
         Finder(Combiner<?, ?> combiner) {
@@ -45,10 +44,10 @@ abstract class CombiningLoops {
         /** Returns the loops for these values and the current representation of the slots. */
         @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
         CombiningLoops of(LateValues late, ObjectSlots slots) {
-            if (last == null || late != values || slots.type() != type) {
+            if (last == null || late != values || slots.layout() != layout) {
                 values = late;
-                type = slots.type();
-                Optional<Class<?>> words = Optional.ofNullable(type);
+                layout = slots.layout();
+                Optional<WordLayout> words = Optional.ofNullable(layout);
                 last = late.loops(
                         List.of(FunctionKey.of(combiner).orElseThrow(), words),
                         CombiningLoops.class,
@@ -88,10 +87,10 @@ abstract class CombiningLoops {
                 TemplateClass.constant(MethodHandles.lookup(), 1, Combiner.class);
         private static final @Nullable TopCombiner<Object> TOP =
                 (Combiner<?, ?>) COMBINER instanceof TopCombiner<?> top ? (TopCombiner<Object>) top : null;
-        private static final @Nullable Class<?> TYPE =
-                ((Optional<Class<?>>) TemplateClass.constant(MethodHandles.lookup(), 2, Optional.class)).orElse(null);
-        private static final @Nullable WordCode CODE = TYPE == null ? null : WordCode.of(TYPE, PartsRead.ALL);
-        private static final int WIDTH = TYPE == null ? 0 : WordCode.width(TYPE, PartsRead.ALL);
+        private static final @Nullable WordLayout LAYOUT =
+                ((Optional<WordLayout>) TemplateClass.constant(MethodHandles.lookup(), 2, Optional.class)).orElse(null);
+        private static final @Nullable WordCode CODE = LAYOUT == null ? null : WordCode.of(LAYOUT);
+        private static final int WIDTH = LAYOUT == null ? 0 : LAYOUT.width();
 
         private static Object value(Vector[] columns, int place) throws Exception {
             Object value = VALUE.apply(MAKE.make(columns, place));
@@ -99,13 +98,13 @@ abstract class CombiningLoops {
         }
 
         private static Object get(ObjectSlots slots, long[] words, int at) {
-            return CODE == null ? slots.get(at) : CODE.make(words, at * WIDTH);
+            return CODE == null ? slots.get(at) : CODE.make(words, at * WIDTH, slots.strings());
         }
 
         /** Stores a state, and returns false if that has made the slots boxed. */
         private static boolean set(ObjectSlots slots, long[] words, int at, Object value) {
-            if (CODE != null && value != null && value.getClass() == TYPE && CODE.fits(value)) {
-                CODE.store(value, words, at * WIDTH);
+            if (CODE != null && value != null && CODE.fits(value)) {
+                CODE.store(value, words, at * WIDTH, slots.strings());
                 return true;
             }
             slots.set(at, value);

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
@@ -106,9 +107,18 @@ public final class GroupTable {
 
     /** Returns the part of {@link #bytes} that states of variable size take. */
     long stateBytes() {
-        return states.variableBytes() + (states.holdsObjects() ? sizes.bytes(size()) : 0);
+        return states.variableBytes() + objectBytes();
     }
 
+    /** Returns the part of {@link #stateBytes} that objects take. */
+    long objectBytes() {
+        return states.holdsObjects() ? sizes.bytes(size()) : 0;
+    }
+
+    /** Returns whether the states are objects that have grown with their rows, and the keys can be hashed without objects. */
+    boolean hasGrowingStates() {
+        return keys != null && keys.kind() != KeyKind.OBJECT && sizes.areGrowing();
+    }
     /** Returns an estimate of how much the states can grow by merging these pairs. */
     long maxGrowth(Batch pairs) {
         if (stateType() != null) {

@@ -5,7 +5,6 @@ import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -117,7 +116,12 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
 
     @Override
     boolean hasNulls() {
-        return Arrays.stream(parts).anyMatch(part -> part.accumulator().hasNulls());
+        for (Part part : parts) {
+            if (part.accumulator().hasNulls()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.Closeable;
@@ -66,6 +67,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     private static final int NEW_GROUPS_PER_CHECK = 16;
 
+    /** From this estimated size on, the objects of the states are expected to outlive the young generation. */
+    static final long MIN_PARTITIONED_BYTES = 1 << 22;
+
+    private static final int MIN_PARTITIONED_GROUPS = 1 << 8;
+
     private final Step step;
     private final Combiner<Object, Object> combiner;
     private final GroupTable table;
@@ -75,6 +81,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     private final SpilledStates spilled;
     private final PartialAggregationController controller = new PartialAggregationController();
+    private final TaskMemory taskMemory;
     private final MemoryLease memory;
     private final long maxBytes;
     private final Runnable checkCancelled;
@@ -85,6 +92,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** The first group of the table that has not been emitted. */
     private int nextGroup;
 
+    /** The input of the final step that has not been merged yet; null unless it is merged by partition. */
+    private @Nullable BufferedPartitions buffered;
+
+    private boolean gainsFromPartitions;
     private int rowsUntilCheck;
     private boolean isColumnar;
 
@@ -99,7 +110,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         this.table = new GroupTable(combiner, context.codecs());
         this.spilled = new SpilledStates(context.spills());
         this.output = output;
-        this.memory = context.spills().memory().lease(this);
+        this.taskMemory = context.spills().memory();
+        this.memory = taskMemory.lease(this);
         this.maxBytes = Math.min(maxBytes, MAX_TABLE_BYTES);
         this.checkCancelled = context.checkCancelled();
         this.isColumnar = table.isColumnar();
@@ -134,6 +146,17 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Returns whether the states are values that are copied column by column. */
     boolean storesRows() {
         return table.storesRows();
+    }
+
+    /** Returns whether the rows of the partial step should go through a {@link DeferredRows}. */
+    boolean gainsFromPartitions() {
+        return gainsFromPartitions;
+    }
+
+    /** Returns a buffer for such rows, or null if there is no memory for it. */
+    @Nullable
+    BufferedPartitions reservePartitions(RowType type) throws IOException {
+        return BufferedPartitions.reserve(type, taskMemory, maxBytes / 2);
     }
 
     /** Returns the number of groups in memory. */
@@ -199,6 +222,33 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         }
     }
 
+    /**
+     * Works like {@link #merge} for the whole input, which has one row type. If that fits into {@code maxBufferBytes}, each of its
+     * {@link BufferedPartitions} is merged only when the result of the previous one has been read.
+     */
+    void mergeByPartition(BatchSource input, RowType type, long maxBufferBytes) throws Exception {
+        BufferedPartitions buffer =
+                table.storesRows() ? null : BufferedPartitions.reserve(type, taskMemory, maxBufferBytes);
+        buffered = buffer;
+        for (boolean hasRoom = true; buffer != null && hasRoom; ) {
+            checkCancelled.run();
+            Batch pairs = input.next();
+            if (pairs == null) {
+                isColumnar = false;
+                return;
+            }
+            hasRoom = buffer.add(pairs);
+        }
+        for (BatchSource partition = nextBuffered(); partition != null; partition = nextBuffered()) {
+            merge(partition);
+        }
+        merge(input);
+    }
+
+    private @Nullable BatchSource nextBuffered() throws IOException {
+        return buffered == null ? null : buffered.next();
+    }
+
     /** Reserves memory for more rows, or else empties the table. A table that is not worth emptying takes them regardless. */
     private void makeRoom(int rows, long growth) throws Exception {
         if (step == Step.PARTIAL) {
@@ -206,6 +256,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             if (controller.wantsFlush(table.size()) || (!hasMemory && isWorthEmptying())) {
                 flush(hasMemory);
             }
+            gainsFromPartitions = controller.allowsGrowth()
+                    && table.size() >= MIN_PARTITIONED_GROUPS
+                    && table.objectBytes() >= MIN_PARTITIONED_BYTES
+                    && table.hasGrowingStates();
             return;
         }
         long needed = roundedUp(table.bytes(rows) + growth);
@@ -257,13 +311,28 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         maxGroups = 0;
     }
 
-    /** @param mayRefill whether the table may keep its memory for the next groups */
-    private void flush(boolean mayRefill) throws Exception {
+    /**
+     * Writes and removes the groups of the partial step.
+     *
+     * @param mayRefill whether the table may keep its memory for the next groups
+     */
+    void flush(boolean mayRefill) throws Exception {
         controller.flushed(table.size());
+        writeGroups();
+        clear(mayRefill && !controller.passesThrough());
+    }
+
+    /** Flushes the table early, which does not count against the reduction of the rows. */
+    void restart() throws Exception {
+        controller.restart();
+        writeGroups();
+        clear(false);
+    }
+
+    private void writeGroups() throws Exception {
         while (nextGroup < table.size()) {
             Objects.requireNonNull(output).write(takePairs());
         }
-        clear(mayRefill && !controller.passesThrough());
     }
 
     private Batch takePairs() {
@@ -303,10 +372,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         while (nextGroup == table.size()) {
             clear(false);
             BatchSource partition = spilled.nextPartition();
+            maxGroups = partition == null ? Integer.MAX_VALUE : spilled.maxGroups();
+            partition = partition == null ? nextBuffered() : partition;
             if (partition == null) {
                 return false;
             }
-            maxGroups = spilled.maxGroups();
             merge(partition);
         }
         return true;
@@ -336,6 +406,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     @Override
     public void close() throws IOException {
         clear(false);
+        if (buffered != null) {
+            buffered.close();
+        }
         spilled.close();
     }
 }

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An array of objects that unboxes them if they are many, have one class and consist only of numbers and times. They are then
+ * An array of objects that unboxes them if they are many, and all have one {@link WordLayout}. They are then
  * stored as words and created on demand, which saves a cache miss per access and the garbage collector's copying.
  * Confined to the task's thread.
  */
@@ -28,11 +28,13 @@ final class ObjectSlots {
 
     private boolean hasVariableSizes;
 
-    /** The class of all objects if they are unboxed; otherwise null. */
-    private @Nullable Class<?> type;
+    /** The layout of all objects if they are unboxed; otherwise null. */
+    private @Nullable WordLayout layout;
 
     private @Nullable WordCode code;
     private long[] words = {};
+    private StringSlots strings = new StringSlots();
+    private boolean hasStrings;
     private int width;
     private int length;
     private boolean hadNull;
@@ -50,15 +52,15 @@ final class ObjectSlots {
         this.parts = parts;
     }
 
-    /** Returns the object in a slot, or an equal one. */
+    /** Returns the object in a slot, or a copy of it. */
     @Nullable
     Object get(int at) {
-        return code == null ? objects[at] : code.make(words, at * width);
+        return code == null ? objects[at] : code.make(words, at * width, strings);
     }
 
     void set(int at, @Nullable Object value) {
-        if (code != null && value != null && value.getClass() == type && code.fits(value)) {
-            code.store(value, words, at * width);
+        if (code != null && value != null && code.fits(value)) {
+            code.store(value, words, at * width, strings);
             return;
         } else if (code != null) {
             toObjects();
@@ -85,13 +87,16 @@ final class ObjectSlots {
         }
         for (int i = 0; code != null && i < width; i++) {
             words[to * width + i] = words[from * width + i];
+            if (hasStrings) {
+                strings.set(to * width + i, strings.get(from * width + i));
+            }
         }
     }
 
-    /** Returns the class of all objects if they are unboxed; otherwise null. */
+    /** Returns the layout of all objects if they are unboxed; otherwise null. */
     @Nullable
-    Class<?> type() {
-        return type;
+    WordLayout layout() {
+        return layout;
     }
 
     /** Returns the words of all slots, valid until the slots grow or become boxed. */
@@ -99,59 +104,63 @@ final class ObjectSlots {
         return words;
     }
 
+    StringSlots strings() {
+        return strings;
+    }
+
     /** Unboxes the objects if possible, however few they are. Only the first call tries, and needs a filled slot. */
     void preferWords() {
-        if (!isWordsTried
-                && type == null
-                && !hadNull
-                && (lastClass == null || !WordCode.hasObjectComponents(lastClass))) {
-            toWords();
+        if (!isWordsTried && layout == null && !hadNull) {
+            toWords(true);
         }
         isWordsTried = true;
     }
 
-    /** Returns whether it holds objects that {@link #knownBytes} does not include. */
+    /** Returns whether it holds objects that {@link #knownBytes} does not include, or that may be large. */
     boolean hasObjects() {
-        return type == null && hasVariableSizes;
+        return layout == null ? hasVariableSizes : strings.hadLong();
     }
 
     /** Returns the memory of the objects if they are unboxed, or are all numbers, dates or timestamps. */
     long knownBytes() {
-        return type == null && !hasVariableSizes
+        return layout == null && !hasVariableSizes
                 ? (long) SMALL_OBJECT_BYTES * length
-                : (long) Long.BYTES * words.length;
+                : (long) Long.BYTES * words.length + strings.bytes();
     }
 
     /** Grows to this many slots. */
     void resize(int slots) {
-        if (type == null && slots > FEW && length > 0 && !hadNull) {
-            toWords();
+        if (layout == null && slots > FEW && length > 0 && !hadNull) {
+            toWords(false);
         }
         length = slots;
-        if (type == null) {
+        if (layout == null) {
             objects = Arrays.copyOf(objects, slots);
         } else {
             words = Arrays.copyOf(words, Math.multiplyExact(slots, width));
+            strings.resize(hasStrings ? words.length : 0);
         }
     }
 
-    private void toWords() {
+    private void toWords(boolean areFew) {
         @Nullable Object[] all = objects;
         Object first = Arrays.stream(all).filter(Objects::nonNull).findFirst().orElse(null);
-        Class<?> only = first == null ? Object.class : first.getClass();
-        if (!WordCode.takes(only, parts)) {
+        WordLayout common = first == null ? null : WordLayout.of(first, parts);
+        if (common == null || (areFew && !common.paysForFew())) {
             return;
         }
-        WordCode candidate = WordCode.of(only, parts);
+        WordCode candidate = WordCode.of(common);
         for (Object value : all) {
-            if (value != null && (value.getClass() != only || !candidate.fits(value))) {
+            if (value != null && !candidate.fits(value)) {
                 return;
             }
         }
-        type = only;
+        layout = common;
         code = candidate;
-        width = WordCode.width(only, parts);
+        width = common.width();
         words = new long[Math.multiplyExact(length, width)];
+        hasStrings = common.hasStrings();
+        strings.resize(hasStrings ? words.length : 0);
         objects = new Object[0];
         for (int at = 0; at < length; at++) {
             if (all[at] != null) {
@@ -165,9 +174,11 @@ final class ObjectSlots {
         for (int at = 0; at < length; at++) {
             objects[at] = get(at);
         }
-        type = null;
+        layout = null;
         code = null;
         words = new long[0];
+        strings = new StringSlots();
+        hasStrings = false;
     }
 
     /**
@@ -177,9 +188,10 @@ final class ObjectSlots {
         long all = 0;
         for (int row = 0; row < count && length > FEW; row++) {
             int at = (GroupedAccumulator.id(groups[row]) + 1) * slots - 1;
-            all += type != null
+            all += layout != null
                     ? words[at * width] + words[(at + 1) * width - 1]
                     : objects[at] instanceof ArrayList ? 1 : 0;
+            all += hasStrings && strings.get(at * width + width / 2) == null ? 1 : 0;
         }
         touched = all;
     }

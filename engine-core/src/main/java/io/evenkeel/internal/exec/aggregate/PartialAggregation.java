@@ -59,7 +59,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
     @Override
     public void close() throws IOException {
         try (output) {
-            aggregation.close();
+            release();
         }
     }
 }

@@ -80,6 +80,18 @@ final class PartialAggregationController {
         }
     }
 
+    /** Returns whether the table may grow as far as its memory allows. */
+    boolean allowsGrowth() {
+        return nextCheck > FIRST_CHECK_ROWS && maxGroups == Integer.MAX_VALUE && !passesThrough;
+    }
+
+    /** Forgets the rows so far, after a flush that says nothing about the reduction. */
+    void restart() {
+        rows = 0;
+        flushedGroups = 0;
+        nextCheck = Long.MAX_VALUE;
+    }
+
     /** Returns whether all further rows should be emitted without aggregation. This changes only at a flush. */
     boolean passesThrough() {
         return passesThrough;

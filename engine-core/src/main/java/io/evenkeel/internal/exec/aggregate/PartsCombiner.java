@@ -68,9 +68,23 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
     }
 
     /** An impure input could modify the object that an earlier one has returned for the same value. */
+    private boolean hasIndependentInputs() {
+        return parts.stream()
+                .dropWhile(part -> takesNumbers(part.combiner()))
+                .skip(1)
+                .allMatch(part -> LambdaAnalyzer.isPure(part.input()));
+    }
+
+    private static boolean takesNumbers(Combiner<?, ?> combiner) {
+        return combiner instanceof DecimalCombiner
+                || CombinerInputs.of(combiner)
+                        .filter(CombinerInputs::arePrimitive)
+                        .isPresent();
+    }
+
     @Override
     public boolean isDeferrable() {
-        return parts.stream().allMatch(part -> part.combiner().isDeferrable() && LambdaAnalyzer.isPure(part.input()));
+        return parts.stream().allMatch(part -> part.combiner().isDeferrable()) && hasIndependentInputs();
     }
 
     @Override

@@ -20,7 +20,7 @@ final class StateSizes {
     /** The memory that this class takes per group, and the header of the state object. */
     static final int GROUP_BYTES = 2 * Integer.BYTES + 16;
 
-    private static final int OBJECT_FACTOR = 4;
+    static final int OBJECT_FACTOR = 4;
     private static final int SAMPLING_INTERVAL = 16;
     private static final int HEAVY_WEIGHT = 64;
     private static final int MAX_WEIGHT = 1 << 30;
@@ -37,6 +37,11 @@ final class StateSizes {
 
     private final Total exact = new Total();
     private final Total sample = new Total();
+
+    /** The encoded lengths of the measured groups when they were new, and what they have gained since. */
+    private long initialBytes;
+
+    private long grownBytes;
 
     private static final class Total {
         long groups;
@@ -91,11 +96,21 @@ final class StateSizes {
         }
         encoded.reset();
         codec.write(states.heldObjects(group), encoded);
+        if (lengths[group] > 0) {
+            grownBytes += (long) encoded.position() - lengths[group];
+        } else {
+            initialBytes += encoded.position();
+        }
         lengths[group] = Math.max(1, encoded.position());
         (isExact(group, weight) ? exact : sample).add(1, lengths[group]);
         if (encoded.array().length > MAX_RETAINED_BUFFER_BYTES) {
             encoded = new ByteWriter(0);
         }
+    }
+
+    /** Returns whether states grow with their rows, as collections do. Counters and sums gain only a few bytes. */
+    boolean areGrowing() {
+        return grownBytes > initialBytes / 2;
     }
 
     /** Returns the estimate for a table with this many groups. */

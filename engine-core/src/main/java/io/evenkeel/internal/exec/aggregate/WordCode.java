@@ -3,135 +3,103 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.codegen.RowShredder;
+import io.evenkeel.internal.lambda.ClassScopedCache;
 import java.lang.invoke.MethodType;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Converts boxed numbers, decimals, timestamps and records of primitives, decimals and times to words and back, with code generated per class. Stateless. */
+/** Converts the objects of one {@link WordLayout} to words and back, with code generated per layout. Stateless. */
 public abstract class WordCode {
-    /** Stored with each class, so that the code is unloaded with it; by the components that are kept. */
-    private static final ClassValue<Map<BitSet, WordCode>> OF_RECORDS = new ClassValue<>() {
-        @Override
-        protected Map<BitSet, WordCode> computeValue(Class<?> type) {
-            return new ConcurrentHashMap<>();
-        }
-    };
+    private static final ClassScopedCache<WordCode> GENERATED = new ClassScopedCache<>();
 
-    private static final MethodType MAKE = MethodType.methodType(Object.class, long[].class, int.class);
-    private static final MethodType STORE = MethodType.methodType(void.class, Object.class, long[].class, int.class);
+    private static final MethodType MAKE =
+            MethodType.methodType(Object.class, long[].class, int.class, StringSlots.class);
+    private static final MethodType STORE =
+            MethodType.methodType(void.class, Object.class, long[].class, int.class, StringSlots.class);
     private static final MethodType FITS = MethodType.methodType(boolean.class, Object.class);
     private static final String DOUBLE = Type.getInternalName(Double.class);
 
-    private static final Map<Class<?>, WordCode> OF_BOXES =
-            Map.of(Double.class, new Doubles(), Long.class, new Longs(), Integer.class, new Integers());
+    private static final Map<Class<?>, WordCode> OF_LEAVES = Map.of(
+            Double.class,
+            new Doubles(),
+            Long.class,
+            new Longs(),
+            Integer.class,
+            new Integers(),
+            String.class,
+            new Strings());
 
     protected WordCode() {}
 
     /** Creates the object whose words start at an index. */
-    public abstract Object make(long[] words, int at);
+    public abstract Object make(long[] words, int at, StringSlots strings);
 
-    /** Returns whether the words can represent an object of the class. */
-    public boolean fits(Object value) {
-        return true;
-    }
+    /** Returns whether a value has the layout, and the words can represent it. */
+    public abstract boolean fits(@Nullable Object value);
 
     /** Stores the words of an object from an index on. */
-    public abstract void store(Object value, long[] words, int at);
+    public abstract void store(Object value, long[] words, int at, StringSlots strings);
 
-    /** Returns whether the given parts of the objects of a class can be stored as words. */
-    static boolean takes(Class<?> type, PartsRead parts) {
-        return OF_BOXES.containsKey(type)
-                || logical(type).isPresent()
-                || (RecordShape.isPlain(type)
-                        && kept(type, parts).stream()
-                                .mapToObj(i ->
-                                        RecordShape.of(type).components().get(i).type())
-                                .allMatch(part -> part.isPrimitive()
-                                        ? part != float.class
-                                        : LogicalType.of(part).isPresent()));
-    }
-
-    /** Returns the components of a record that have some of the parts. */
-    private static BitSet kept(Class<?> record, PartsRead parts) {
-        List<String> accessors = PartsRead.accessors(record);
-        boolean isAll = parts.isAll() || !accessors.containsAll(parts.parts().keySet());
-        BitSet kept = new BitSet();
-        for (int i = 0; i < accessors.size(); i++) {
-            kept.set(i, isAll || parts.parts().containsKey(accessors.get(i)));
+    static WordCode of(WordLayout layout) {
+        if (layout.type().isArray()) {
+            return layout.type() == long[].class ? new LongArrays(layout.width()) : new DoubleArrays(layout.width());
+        } else if (!layout.parts().isEmpty()) {
+            return GENERATED.get(List.of(layout), () -> define(RecordShape.of(layout.type()), layout));
         }
-        return kept;
+        return LogicalType.of(layout.type())
+                .<WordCode>map(Logical::new)
+                .orElseGet(() -> Objects.requireNonNull(OF_LEAVES.get(layout.type())));
     }
 
-    /** Returns whether creating an object from its words allocates its components, which pays only for many objects. */
-    static boolean hasObjectComponents(Class<?> type) {
-        return RecordShape.isPlain(type)
-                && RecordShape.of(type).components().stream()
-                        .anyMatch(component -> !component.type().isPrimitive());
-    }
-
-    /** Returns the code for a class that it {@link #takes}. The other components of a record become null or 0. */
-    static WordCode of(Class<?> type, PartsRead parts) {
-        return type.isRecord()
-                ? OF_RECORDS.get(type).computeIfAbsent(kept(type, parts), kept -> define(RecordShape.of(type), kept))
-                : logical(type).<WordCode>map(Logical::new).orElseGet(() -> Objects.requireNonNull(OF_BOXES.get(type)));
-    }
-
-    /** Leaves out dates and enums, whose objects are shared anyway. */
-    private static Optional<LogicalType> logical(Class<?> type) {
-        return LogicalType.of(type).filter(logical -> logical.words().size() == 2);
-    }
-
-    /** Returns the number of words per object. */
-    static int width(Class<?> type, PartsRead parts) {
-        return type.isRecord()
-                ? Math.max(1, offset(RecordShape.of(type), kept(type, parts), Integer.MAX_VALUE))
-                : logical(type).isPresent() ? 2 : 1;
-    }
-
-    private static int offset(RecordShape shape, BitSet kept, int component) {
-        return kept.stream()
-                .filter(before -> before < component)
-                .map(before -> shape.components().get(before).type().isPrimitive() ? 1 : 2)
-                .sum();
-    }
-
-    private static WordCode define(RecordShape shape, BitSet kept) {
+    private static WordCode define(RecordShape shape, WordLayout layout) {
         RecordCode made = new RecordCode(WordCode.class);
         made.method("make", MAKE, code -> {
-            made.makeRecord(code, shape, i -> {
-                if (kept.get(i)) {
-                    load(made, code, shape, i, offset(shape, kept, i));
-                } else {
-                    code.visitInsn(zero(shape.components().get(i).type()));
-                }
-            });
+            made.makeRecord(code, shape, i -> load(made, code, shape, layout, i));
             code.visitInsn(Opcodes.ARETURN);
         });
         made.method("store", STORE, code -> {
-            kept.stream().forEach(i -> store(made, code, shape, i, offset(shape, kept, i)));
+            for (int i = 0; i < layout.parts().size(); i++) {
+                store(made, code, shape, layout, i);
+            }
             code.visitInsn(Opcodes.RETURN);
         });
-        made.method("fits", FITS, code -> {
-            code.visitInsn(Opcodes.ICONST_1);
-            for (int i = 0; i < shape.components().size(); i++) {
-                if (kept.get(i)
-                        && loadCode(made, code, shape.components().get(i).type())) {
-                    made.loadComponent(code, shape, i, 1);
-                    call(code, "fits", FITS);
-                    code.visitInsn(Opcodes.IAND);
-                }
-            }
-            code.visitInsn(Opcodes.IRETURN);
-        });
+        made.method("fits", FITS, code -> check(made, code, shape, layout));
         return (WordCode) made.instance();
+    }
+
+    private static void check(RecordCode made, MethodVisitor code, RecordShape shape, WordLayout layout) {
+        Label other = new Label();
+        code.visitVarInsn(Opcodes.ALOAD, 1);
+        made.load(code, layout.type(), Class.class);
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(RowShredder.class),
+                "is",
+                "(Ljava/lang/Object;Ljava/lang/Class;)Z",
+                false);
+        code.visitJumpInsn(Opcodes.IFEQ, other);
+        for (int i = 0; i < layout.parts().size(); i++) {
+            // A declared string always fits, and its check would load it.
+            if (shape.components().get(i).type() != String.class
+                    && loadCode(made, code, layout.parts().get(i))) {
+                made.loadComponent(code, shape, i, 1);
+                call(code, "fits", FITS);
+                code.visitJumpInsn(Opcodes.IFEQ, other);
+            }
+        }
+        code.visitInsn(Opcodes.ICONST_1);
+        code.visitInsn(Opcodes.IRETURN);
+        code.visitLabel(other);
+        code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+        code.visitInsn(Opcodes.ICONST_0);
+        code.visitInsn(Opcodes.IRETURN);
     }
 
     /** Returns the instruction that loads the default value of a type. */
@@ -145,11 +113,16 @@ public abstract class WordCode {
         };
     }
 
-    private static void load(RecordCode made, MethodVisitor code, RecordShape shape, int component, int offset) {
-        Class<?> type = shape.components().get(component).type();
-        boolean isObject = loadCode(made, code, type);
-        place(code, 1, offset);
+    private static void load(RecordCode made, MethodVisitor code, RecordShape shape, WordLayout layout, int component) {
+        Class<?> type = layout.parts().get(component).type();
+        if (type == void.class) {
+            code.visitInsn(zero(shape.components().get(component).type()));
+            return;
+        }
+        boolean isObject = loadCode(made, code, layout.parts().get(component));
+        place(code, 1, layout.offset(component));
         if (isObject) {
+            code.visitVarInsn(Opcodes.ALOAD, 3);
             call(code, "make", MAKE);
             code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(RecordCode.argument(shape, component)));
         } else {
@@ -158,13 +131,16 @@ public abstract class WordCode {
         }
     }
 
-    private static void store(RecordCode made, MethodVisitor code, RecordShape shape, int component, int offset) {
-        Class<?> type = shape.components().get(component).type();
-        if (loadCode(made, code, type)) {
+    private static void store(
+            RecordCode made, MethodVisitor code, RecordShape shape, WordLayout layout, int component) {
+        Class<?> type = layout.parts().get(component).type();
+        int offset = layout.offset(component);
+        if (loadCode(made, code, layout.parts().get(component))) {
             made.loadComponent(code, shape, component, 1);
             place(code, 2, offset);
+            code.visitVarInsn(Opcodes.ALOAD, 4);
             call(code, "store", STORE);
-        } else {
+        } else if (type != void.class) {
             place(code, 2, offset);
             made.loadComponent(code, shape, component, 1);
             convert(code, type, Opcodes.I2L, "doubleToRawLongBits", "(D)J");
@@ -173,9 +149,11 @@ public abstract class WordCode {
     }
 
     /** Emits code that loads the converter of a component, and returns true, unless the component is primitive. */
-    private static boolean loadCode(RecordCode made, MethodVisitor code, Class<?> type) {
-        LogicalType.of(type).ifPresent(logical -> made.load(code, new Logical(logical), WordCode.class));
-        return !type.isPrimitive();
+    private static boolean loadCode(RecordCode made, MethodVisitor code, WordLayout part) {
+        if (!part.type().isPrimitive()) {
+            made.load(code, of(part), WordCode.class);
+        }
+        return !part.type().isPrimitive();
     }
 
     private static void call(MethodVisitor code, String name, MethodType type) {
@@ -191,7 +169,7 @@ public abstract class WordCode {
     private static void place(MethodVisitor code, int words, int offset) {
         code.visitVarInsn(Opcodes.ALOAD, words);
         code.visitVarInsn(Opcodes.ILOAD, words + 1);
-        code.visitIntInsn(Opcodes.SIPUSH, offset);
+        code.visitLdcInsn(offset);
         code.visitInsn(Opcodes.IADD);
     }
 
@@ -205,41 +183,138 @@ public abstract class WordCode {
 
     private static final class Doubles extends WordCode {
         @Override
-        public Object make(long[] words, int at) {
+        public boolean fits(@Nullable Object value) {
+            return value instanceof Double;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
             return Double.longBitsToDouble(words[at]);
         }
 
         @Override
-        public void store(Object value, long[] words, int at) {
+        public void store(Object value, long[] words, int at, StringSlots strings) {
             words[at] = Double.doubleToRawLongBits((Double) value);
         }
     }
 
     private static final class Longs extends WordCode {
         @Override
-        public Object make(long[] words, int at) {
+        public boolean fits(@Nullable Object value) {
+            return value instanceof Long;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
             return words[at];
         }
 
         @Override
-        public void store(Object value, long[] words, int at) {
+        public void store(Object value, long[] words, int at, StringSlots strings) {
             words[at] = (Long) value;
         }
     }
 
     private static final class Integers extends WordCode {
         @Override
-        public Object make(long[] words, int at) {
+        public boolean fits(@Nullable Object value) {
+            return value instanceof Integer;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
             return (int) words[at];
         }
 
         @Override
-        public void store(Object value, long[] words, int at) {
+        public void store(Object value, long[] words, int at, StringSlots strings) {
             words[at] = (Integer) value;
         }
     }
 
+    @SuppressWarnings("NullAway") // a component may be null
+    private static final class Strings extends WordCode {
+        @Override
+        public boolean fits(@Nullable Object value) {
+            return value == null || value instanceof String;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
+            return strings.get(at);
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at, StringSlots strings) {
+            strings.set(at, (String) value);
+        }
+    }
+
+    private static final class LongArrays extends WordCode {
+        private final int length;
+
+        LongArrays(int length) {
+            this.length = length;
+        }
+
+        @Override
+        public boolean fits(@Nullable Object value) {
+            return value instanceof long[] array && array.length == length;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
+            long[] array = new long[length];
+            for (int i = 0; i < array.length; i++) {
+                array[i] = words[at + i];
+            }
+            return array;
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at, StringSlots strings) {
+            long[] array = (long[]) value;
+            for (int i = 0; i < array.length; i++) {
+                words[at + i] = array[i];
+            }
+        }
+    }
+
+    private static final class DoubleArrays extends WordCode {
+        private final int length;
+
+        DoubleArrays(int length) {
+            this.length = length;
+        }
+
+        @Override
+        public boolean fits(@Nullable Object value) {
+            return value instanceof double[] array && array.length == length;
+        }
+
+        @Override
+        public Object make(long[] words, int at, StringSlots strings) {
+            double[] array = new double[length];
+            for (int i = 0; i < array.length; i++) {
+                array[i] = Double.longBitsToDouble(words[at + i]);
+            }
+            return array;
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at, StringSlots strings) {
+            double[] array = (double[]) value;
+            for (int i = 0; i < array.length; i++) {
+                words[at + i] = Double.doubleToRawLongBits(array[i]);
+            }
+        }
+    }
+
+    @SuppressWarnings("NullAway") // a component may be null
     private static final class Logical extends WordCode {
+        /** The second word of null. */
+        private static final long NULL = Long.MIN_VALUE;
+
         private final LogicalType type;
 
         Logical(LogicalType type) {
@@ -247,19 +322,19 @@ public abstract class WordCode {
         }
 
         @Override
-        public boolean fits(Object value) {
-            return type.accepts(value) && type.fits(value);
+        public boolean fits(@Nullable Object value) {
+            return value == null || (type.accepts(value) && type.fits(value) && type.second(value) != NULL);
         }
 
         @Override
-        public Object make(long[] words, int at) {
-            return type.make(words[at], words[at + 1]);
+        public Object make(long[] words, int at, StringSlots strings) {
+            return words[at + 1] == NULL ? null : type.make(words[at], words[at + 1]);
         }
 
         @Override
-        public void store(Object value, long[] words, int at) {
-            words[at] = type.first(value);
-            words[at + 1] = type.second(value);
+        public void store(Object value, long[] words, int at, StringSlots strings) {
+            words[at] = value == null ? 0 : type.first(value);
+            words[at + 1] = value == null ? NULL : type.second(value);
         }
     }
 }

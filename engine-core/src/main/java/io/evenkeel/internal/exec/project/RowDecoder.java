@@ -31,7 +31,8 @@ public final class RowDecoder {
         this.isImmutable = isImmutable(rowType);
     }
 
-    private static boolean isImmutable(RowType part) {
+    /** Returns whether all values of a type are deeply immutable. */
+    public static boolean isImmutable(RowType part) {
         if (part.kind() == RowType.Kind.ENCODED) {
             return part.isImmutable();
         }

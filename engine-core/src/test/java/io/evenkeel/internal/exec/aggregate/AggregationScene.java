@@ -6,10 +6,13 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.PairBatchBuilder;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +49,12 @@ final class AggregationScene implements AutoCloseable {
 
     /** The buffered rows that were reported as failed. */
     final List<Object> failedRows = new ArrayList<>();
+
+    /** Whether rows arrive in columns, as they do from pure functions. */
+    boolean feedsBatches;
+
+    /** Whether the last final step had merged nothing at the end of its input. */
+    boolean wasMergedLazily;
 
     private final AggregationContext context;
     private final Random random;
@@ -106,22 +115,49 @@ final class AggregationScene implements AutoCloseable {
             throws Exception {
         AggregationInput input = new AggregationInput(
                 aggregation, row -> ((Pair<?, ?>) row).key(), row -> ((Pair<?, ?>) row).value(), combiner, context);
-        for (Pair<Object, Object> row : rows) {
-            press();
-            input.accept(row);
+        try {
+            if (feedsBatches) {
+                new BatchReader(batchesOf(rows.iterator())).forEachRemaining(input);
+            } else {
+                for (Pair<Object, Object> row : rows) {
+                    press();
+                    input.accept(row);
+                }
+            }
+            input.finish();
+        } catch (Exception e) {
+            input.release();
+            throw e;
         }
-        input.finish();
+    }
+
+    private static BatchSource batchesOf(Iterator<Pair<Object, Object>> rows) {
+        PairBatchBuilder pairs = new PairBatchBuilder(BatchBuilder.ofKeys(CODECS), BatchBuilder.ofValues(CODECS));
+        return () -> {
+            pairs.clear();
+            while (rows.hasNext() && !pairs.isFull()) {
+                Pair<Object, Object> row = rows.next();
+                pairs.add(row.key(), row.value());
+            }
+            return pairs.size() == 0 ? null : pairs.build();
+        };
     }
 
     /** Runs the final step on pairs of keys and states, in small batches whose types widen as the pairs require. */
     List<Pair<Object, Object>> merge(Combiner<Object, Object> combiner, List<Pair<Object, Object>> states)
             throws Exception {
+        return merge(combiner, states, 0);
+    }
+
+    /** @param bufferBytes unless it is 0, the states have one type and are merged by partition */
+    List<Pair<Object, Object>> merge(
+            Combiner<Object, Object> combiner, List<Pair<Object, Object>> states, long bufferBytes) throws Exception {
         RowType stateType = new GroupTable(combiner, CODECS).stateType();
         BatchBuilder keys = BatchBuilder.ofKeys(CODECS);
         BatchBuilder values = stateType == null ? BatchBuilder.ofValues(CODECS) : BatchBuilder.of(CODECS, stateType);
         Iterator<Pair<Object, Object>> next = states.iterator();
         try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context)) {
-            aggregation.merge(() -> {
+            BatchSource input = () -> {
                 keys.clear();
                 values.clear();
                 for (int left = random.nextInt(50); left >= 0 && next.hasNext(); left--) {
@@ -131,7 +167,15 @@ final class AggregationScene implements AutoCloseable {
                     values.add(pair.value());
                 }
                 return keys.size() == 0 ? null : Batch.pairs(keys.build(), values.build());
-            });
+            };
+            if (bufferBytes == 0) {
+                aggregation.merge(input);
+            } else {
+                keys.widen(states.get(0).key());
+                values.widen(states.get(0).value());
+                aggregation.mergeByPartition(input, RowType.pair(keys.rowType(), values.rowType()), bufferBytes);
+            }
+            wasMergedLazily = aggregation.groups() == 0 && spills() == 0;
             aggregation.finish();
             return read(aggregation);
         }
