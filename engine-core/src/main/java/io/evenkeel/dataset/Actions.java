@@ -25,6 +25,7 @@ import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultWriter;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.PulledRows;
@@ -214,5 +215,17 @@ final class Actions {
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     private static <T> T lasting(T row) {
         return (T) DetachedRows.detach(row);
+    }
+
+    /** Returns the action that answers with the estimated heap size of a partition's rows. */
+    static PartitionAction<Object, Long> measure() {
+        return (rows, context) -> {
+            RowSizes sizes = new RowSizes(new ObjectSizes());
+            rows.forEachRemaining(row -> {
+                sizes.add(row);
+                return true;
+            });
+            return sizes.bytes();
+        };
     }
 }

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.dataset.SkewStrategies;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.join.BroadcastJoinOperator;
 import io.evenkeel.internal.exec.join.ConditionalBroadcastOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -14,6 +15,8 @@ import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.plan.MergeOperator;
+import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the optimizer access to a session and its join strategies. Thread-safe. */
@@ -55,6 +59,16 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
+    public ExchangeNode combiningExchange(
+            CallSite site,
+            PlanNode input,
+            MergeOperator.KeyedSide side,
+            Partitioning partitioning,
+            Combiner<Object, Object> combiner) {
+        return session.exchange(site, input, side.key(), side.value(), partitioning, Optional.of(combiner));
+    }
+
+    @Override
     public <R> void run(
             PlanNode plan,
             PartitionAction<Object, R> action,
@@ -72,7 +86,14 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
-    public boolean favorsBroadcast(ReduceNode join, long leftBytes, long rightBytes) {
+    public long measureFirstPartition(PlanNode plan, CallSite site) {
+        AtomicLong bytes = new AtomicLong();
+        run(plan, Actions.measure(), List.of(new PartitionIndex(0)), site, (partition, size) -> bytes.set(size));
+        return bytes.get();
+    }
+
+    @Override
+    public boolean favorsBroadcast(PlanNode join, long leftBytes, long rightBytes) {
         return broadcast(join, leftBytes, rightBytes).isPresent();
     }
 
@@ -136,7 +157,7 @@ final class SessionPlanContext implements PlanContext {
                 .map(filtered -> filtered.node);
     }
 
-    private Optional<Skew> broadcast(ReduceNode join, long leftBytes, long rightBytes) {
+    private Optional<Skew> broadcast(PlanNode join, long leftBytes, long rightBytes) {
         return Optional.ofNullable(strategies)
                 .flatMap(found -> found.broadcast(
                         new SessionSkewContext(session, join.callSite()), type(join), leftBytes, rightBytes));
@@ -158,10 +179,11 @@ final class SessionPlanContext implements PlanContext {
     }
 
     /** A conditional join can broadcast only its right side, with the values, as a left outer join does. */
-    private static JoinType type(ReduceNode join) {
-        if (join.operator() instanceof ReduceOperator.ConditionalJoin conditional) {
+    private static JoinType type(PlanNode join) {
+        ReduceOperator operator = ReduceNode.operatorOf(join).orElseThrow();
+        if (operator instanceof ReduceOperator.ConditionalJoin conditional) {
             return conditional.type().keepsRight() ? JoinType.FULL_OUTER : JoinType.LEFT_OUTER;
         }
-        return ((ReduceOperator.Join) join.operator()).type();
+        return ((ReduceOperator.Join) operator).type();
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.exec.operator.CollectionSource;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
@@ -11,19 +12,25 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Replaces a shuffle join by a broadcast join if one side comes from small files and the other from large ones. A job
+ * Replaces a shuffle join by a broadcast join if one side is small and the other comes from large files. A job
  * fetches the build side, once per join. The result is partitioned like the probe side, so the rule applies only if
- * nothing downstream depends on the partitions of the join, or only on their number and that stays the same. Thread-safe.
+ * nothing downstream depends on the partitions of the join, or only on their number and that stays the same. An
+ * aggregation that ran in those partitions gets an exchange instead. Thread-safe.
  */
 final class BroadcastSmallSide extends OptionalRule {
+
+    private static final List<Integer> EITHER_SIDE = List.of(0, 1);
 
     private final PlanContext context;
     private final Estimates estimates;
@@ -33,6 +40,9 @@ final class BroadcastSmallSide extends OptionalRule {
     private final NodeCopies copies;
     private final NodeCopies broadcasts;
     private final ComputedSides computed;
+    private final InPlaceReductions inPlace;
+    private final AggregateSizes aggregates;
+    private final CacheRegistry caches;
 
     BroadcastSmallSide(
             PlanContext context,
@@ -49,6 +59,9 @@ final class BroadcastSmallSide extends OptionalRule {
         this.copies = new NodeCopies(context, joins);
         this.broadcasts = new NodeCopies(context, joins);
         this.computed = new ComputedSides(context, joins, caches);
+        this.inPlace = new InPlaceReductions(context, joins);
+        this.aggregates = new AggregateSizes(context);
+        this.caches = caches;
     }
 
     @Override
@@ -59,30 +72,83 @@ final class BroadcastSmallSide extends OptionalRule {
     @Override
     public PlanNode apply(PlanNode plan, Request request) {
         List<PlanNode> nodes = PlanOrder.of(plan);
-        if (nodes.stream().noneMatch(JoinDecisions::isShuffleJoin)) {
+        if (nodes.stream().noneMatch(InPlaceReductions::isShufflingJoin)) {
             return plan;
         }
         Set<PlanNode> observed = withObservedPartitions(
                 nodes,
                 request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
+        Map<PlanNode, PlanNode> joinBelow = new HashMap<>();
+        nodes.forEach(
+                node -> InPlaceReductions.joinBelowAggregation(node).ifPresent(join -> joinBelow.put(node, join)));
+        Set<PlanNode> aggregated = new HashSet<>(joinBelow.values());
+        Set<PlanNode> replacedJoins = new HashSet<>();
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
-            if (!JoinDecisions.isShuffleJoin(node) || joins.of(node).isPresent()) {
-                return copies.withInputs(node, inputs);
+            if (!InPlaceReductions.isShufflingJoin(node) || joins.of(node).isPresent()) {
+                return Optional.ofNullable(joinBelow.get(node))
+                        .filter(replacedJoins::contains)
+                        .map(join -> inPlace.shuffledAggregation(node, join, inputs))
+                        .orElseGet(() -> copies.withInputs(node, inputs));
             }
-            Optional<PlanNode> replaced;
-            if (observed.contains(node) || (counted.contains(node) && !keepsCount((ReduceNode) node))) {
+            Optional<PlanNode> replaced = observed.contains(node)
+                    ? Optional.empty()
+                    : replace(
+                            node,
+                            inputs,
+                            new Limits(counted.contains(node), aggregated.contains(node), EITHER_SIDE),
+                            request);
+            if (replaced.isPresent()) {
+                replacedJoins.add(node);
+            } else if (counted.contains(node)) {
                 request.onExecution(finalPlan -> computed.shuffled(node));
-                replaced = Optional.empty();
-            } else {
-                replaced = broadcast((ReduceNode) node, inputs, counted.contains(node), request);
-                if (replaced.isEmpty() && counted.contains(node)) {
-                    request.onExecution(finalPlan -> computed.shuffled(node));
-                }
             }
             return replaced.or(() -> computed.shuffleJoin(node, inputs))
                     .orElseGet(() -> copies.withInputs(node, inputs));
         });
+    }
+
+    /**
+     * @param isCounted whether the result must have as many partitions as the shuffle join
+     * @param needsPurity whether an impure function rules out a broadcast, after which each reader of the join would call it again
+     */
+    private record Limits(boolean isCounted, boolean needsPurity, List<Integer> buildSides) {}
+
+    private Optional<PlanNode> replace(PlanNode join, List<PlanNode> inputs, Limits limits, Request request) {
+        if (join instanceof ReduceNode shuffleJoin) {
+            return broadcast(shuffleJoin, inputs, limits, request);
+        }
+        // Broadcasting the side that is in place saves the shuffle of the other.
+        int side = 1 - InPlaceReductions.shuffledSide(join);
+        OptionalLong probeBytes = estimates.of(inputs.get(1 - side)).fileBytes();
+        if (probeBytes.isEmpty()
+                || !shufflesScan(inputs.get(1 - side).inputs().get(0))
+                || !favors(join, side, 0, probeBytes.getAsLong())) {
+            return Optional.empty();
+        }
+        ReduceNode shuffleJoin = inPlace.shuffleJoin(join, inputs);
+        return broadcast(
+                shuffleJoin, shuffleJoin.inputs(), new Limits(limits.isCounted(), true, List.of(side)), request);
+    }
+
+    /** Returns whether an exchange is in the stage of a scan. In a later one, the size of the files says little about its rows. */
+    private static boolean shufflesScan(PlanNode exchange) {
+        return InPlaceReductions.belowPipes(exchange.inputs().get(0)) instanceof SourceNode;
+    }
+
+    private boolean isPure(PlanNode join) {
+        return ScannedBeans.isPure(PlanOrder.of(join), caches);
+    }
+
+    private static boolean readsCollection(PlanNode join) {
+        return PlanOrder.of(join).stream()
+                .anyMatch(node -> node instanceof SourceNode source && source.source() instanceof CollectionSource);
+    }
+
+    private boolean favors(PlanNode join, int buildSide, long buildBytes, long probeBytes) {
+        return buildSide == 0
+                ? buildBytes < probeBytes && context.favorsBroadcast(join, buildBytes, probeBytes)
+                : buildBytes <= probeBytes && context.favorsBroadcast(join, probeBytes, buildBytes);
     }
 
     /** Makes the joins of a plan that is not broadcast, as below a cache, read the sides that {@code explain()} fetched. */
@@ -115,6 +181,9 @@ final class BroadcastSmallSide extends OptionalRule {
             return !(exchange.partitioning() instanceof Partitioning.Hash
                     || exchange.partitioning() instanceof Partitioning.Range);
         }
+        if (InPlaceReductions.joinBelowAggregation(node).isPresent()) {
+            return false;
+        }
         if (node instanceof CacheNode cache && cache.isReplaceable()) {
             return isObserved;
         }
@@ -122,54 +191,54 @@ final class BroadcastSmallSide extends OptionalRule {
                 || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));
     }
 
-    /** Returns whether the engine chose the partitions of a join, and a side that it could probe with has as many. */
-    private static boolean keepsCount(ReduceNode join) {
-        return join.exchanges().get(0).partitioning() instanceof Partitioning.Hash hash
-                && !hash.isCountExplicit()
-                && join.exchanges().stream().anyMatch(side -> side.input().partitions() == join.partitions());
+    /** Returns whether the engine chose the partitions of a join. */
+    private static boolean isCountChosen(ReduceNode join) {
+        return join.exchanges().get(0).partitioning() instanceof Partitioning.Hash hash && !hash.isCountExplicit();
     }
 
-    /** @param isCounted whether the result must have as many partitions as the shuffle join */
-    private Optional<PlanNode> broadcast(
-            ReduceNode join, List<PlanNode> exchanges, boolean isCounted, Request request) {
-        OptionalLong leftFiles = estimates.of(join.inputs().get(0)).fileBytes();
-        OptionalLong rightFiles = estimates.of(join.inputs().get(1)).fileBytes();
-        if (leftFiles.isEmpty() || rightFiles.isEmpty()) {
+    private Optional<PlanNode> broadcast(ReduceNode join, List<PlanNode> exchanges, Limits limits, Request request) {
+        long[] files = join.inputs().stream()
+                .flatMapToLong(side -> estimates.of(side).fileBytes().stream())
+                .toArray();
+        if (files.length < 2 || (limits.isCounted() && !isCountChosen(join))) {
             return Optional.empty();
         }
-        long left = leftFiles.getAsLong();
-        long right = rightFiles.getAsLong();
-        if (context.favorsBroadcast(join, left, right)) {
-            return broadcast(join, exchanges, left, right, isCounted, request);
+        List<Integer> sides = limits.buildSides().stream()
+                .filter(side -> !limits.isCounted()
+                        || join.exchanges().get(1 - side).input().partitions() == join.partitions())
+                .filter(side -> favors(join, side, 0, files[1 - side]))
+                .toList();
+        if (sides.isEmpty() || ((limits.needsPurity() || readsCollection(join)) && !isPure(join))) {
+            return Optional.empty();
         }
-        // A large side may be small after its filters. It is sampled only if that could change the decision.
-        long filteredLeft = context.favorsBroadcast(join, 0, right) ? filteredBytes(join, 0, left) : left;
-        if (context.favorsBroadcast(join, filteredLeft, right)) {
-            return broadcast(join, exchanges, filteredLeft, right, isCounted, request);
+        // A large side may be small after its filters or its aggregation. It is sampled only if that could change the
+        // decision.
+        for (boolean samples : List.of(false, true)) {
+            for (int side : sides) {
+                long[] bytes = files.clone();
+                bytes[side] = samples ? sampledBytes(join, exchanges, side, files[side]) : files[side];
+                if (favors(join, side, bytes[side], bytes[1 - side])) {
+                    return broadcast(join, exchanges, side, bytes, request);
+                }
+            }
         }
-        long filteredRight = context.favorsBroadcast(join, left, 0) ? filteredBytes(join, 1, right) : right;
-        return context.favorsBroadcast(join, left, filteredRight)
-                ? broadcast(join, exchanges, left, filteredRight, isCounted, request)
-                : Optional.empty();
+        return Optional.empty();
     }
 
-    private long filteredBytes(ReduceNode join, int side, long bytes) {
+    private long sampledBytes(ReduceNode join, List<PlanNode> exchanges, int side, long bytes) {
+        PlanNode rows = exchanges.get(side).inputs().get(0);
+        if (shufflesScan(exchanges.get(1 - side)) && AggregateSizes.isAggregate(rows) && isPure(join)) {
+            return aggregates.fileBytes(rows, join.callSite());
+        }
         return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
     }
 
     private Optional<PlanNode> broadcast(
-            ReduceNode join,
-            List<PlanNode> exchanges,
-            long leftBytes,
-            long rightBytes,
-            boolean isCounted,
-            Request request) {
-        int buildSide = leftBytes < rightBytes ? 0 : 1;
-        if (computed.wouldRepeat(join, exchanges.get(buildSide))
-                || (isCounted && join.exchanges().get(1 - buildSide).input().partitions() != join.partitions())) {
+            ReduceNode join, List<PlanNode> exchanges, int buildSide, long[] bytes, Request request) {
+        if (computed.wouldRepeat(join, exchanges.get(buildSide))) {
             return Optional.empty();
         }
-        PlanNode joined = fetch(join, exchanges, leftBytes, rightBytes, request);
+        PlanNode joined = fetch(join, exchanges, bytes[0], bytes[1], request);
         if (!request.isExplain() && produced(joined)) {
             request.onExecution(finalPlan -> computed.broadcast(join));
         }

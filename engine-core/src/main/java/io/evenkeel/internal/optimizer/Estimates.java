@@ -1,6 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.evenkeel.internal.exec.operator.CollectionSource;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;
@@ -22,7 +23,7 @@ final class Estimates {
     private static final double FILTER_SELECTIVITY = 0.25;
 
     /**
-     * @param fileBytes the size of the files that the rows come from; empty if some come from elsewhere
+     * @param fileBytes the size of the files and collections that the rows come from; empty if some come from elsewhere
      * @param keyFraction the fraction of their keys that filters are assumed to leave
      */
     record Estimate(OptionalLong fileBytes, double keyFraction) {}
@@ -49,7 +50,9 @@ final class Estimates {
     }
 
     private static OptionalLong fileBytes(PlanNode node, List<Estimate> inputs) {
-        if (node instanceof SourceNode source) {
+        if (node instanceof SourceNode source && source.source() instanceof CollectionSource<?> collection) {
+            return OptionalLong.of(collection.bytes());
+        } else if (node instanceof SourceNode source) {
             return source.source() instanceof FileSource<?> files
                     ? OptionalLong.of(
                             files.files().stream().mapToLong(StoredFile::size).sum())

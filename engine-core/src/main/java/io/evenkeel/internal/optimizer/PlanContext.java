@@ -3,10 +3,13 @@ package io.evenkeel.internal.optimizer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.MergeOperator;
+import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.ReduceNode;
@@ -26,6 +29,14 @@ public interface PlanContext {
     ExchangeNode exchangeLike(
             ExchangeNode original, PlanNode input, SerializableFunction<?, ?> key, SerializableFunction<?, ?> value);
 
+    /** Returns a new exchange that combines the values of a key. */
+    ExchangeNode combiningExchange(
+            CallSite site,
+            PlanNode input,
+            MergeOperator.KeyedSide side,
+            Partitioning partitioning,
+            Combiner<Object, Object> combiner);
+
     /** Runs a job on some partitions of a plan. */
     <R> void run(
             PlanNode plan,
@@ -37,8 +48,11 @@ public interface PlanContext {
     /** Runs a job that returns the number of rows in each partition. */
     long[] countRows(PlanNode plan, CallSite site);
 
+    /** Runs a job that estimates the size of the first partition as objects. */
+    long measureFirstPartition(PlanNode plan, CallSite site);
+
     /** Returns whether a join of inputs with these file sizes should broadcast the smaller one. */
-    boolean favorsBroadcast(ReduceNode join, long leftBytes, long rightBytes);
+    boolean favorsBroadcast(PlanNode join, long leftBytes, long rightBytes);
 
     /** Runs the job that fetches the smaller side of a join for which {@link #favorsBroadcast} holds. */
     BroadcastAttempt broadcastJoin(

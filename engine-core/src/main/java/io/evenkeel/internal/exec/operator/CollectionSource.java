@@ -45,6 +45,11 @@ public final class CollectionSource<T> implements RowSource<T> {
         return new CollectionSource<>(partitions, all.size(), slices);
     }
 
+    /** Returns the length of the encoded rows. Only the driver knows it. */
+    public long bytes() {
+        return slices.stream().mapToLong(slice -> slice.bytes().length).sum();
+    }
+
     private static int bound(int partition, int partitions, int rows) {
         return (int) ((long) rows * partition / partitions);
     }

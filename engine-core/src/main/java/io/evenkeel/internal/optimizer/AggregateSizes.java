@@ -1,0 +1,46 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.Partitioning;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/**
+ * Measures the result of an aggregation, whose size does not follow from that of its files. A job runs its shuffle, which later jobs
+ * reuse, and computes one partition. Thread-safe: a synchronized map.
+ */
+final class AggregateSizes {
+    /** Rows are assumed to take this many times as much as objects as in a file. */
+    private static final int OBJECT_BYTES_PER_FILE_BYTE = 3;
+
+    private final PlanContext context;
+    private final Map<PlanNode, Long> known = Collections.synchronizedMap(new WeakHashMap<>());
+
+    AggregateSizes(PlanContext context) {
+        this.context = context;
+    }
+
+    /** Returns whether some rows are groups, of which one partition is a sample. */
+    static boolean isAggregate(PlanNode rows) {
+        return InPlaceReductions.belowPipes(rows) instanceof ReduceNode reduce
+                && reduce.operator() instanceof ReduceOperator.Aggregate
+                && reduce.exchanges().get(0).partitioning() instanceof Partitioning.Hash
+                && rows.determinism() != Determinism.INDETERMINATE;
+    }
+
+    /** Returns the size of a file with such rows, whose functions must be pure. */
+    long fileBytes(PlanNode rows, CallSite site) {
+        Long bytes = known.get(rows);
+        if (bytes == null) {
+            CallSite estimating = new CallSite("estimate size for " + site.operation(), site.place());
+            bytes = context.measureFirstPartition(rows, estimating) * rows.partitions() / OBJECT_BYTES_PER_FILE_BYTE;
+            known.put(rows, bytes);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,202 @@
+package io.evenkeel.internal.scheduler.skew;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.internal.scheduler.local.TestCluster;
+import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Automatic broadcasts next to collections and aggregations, against streams. */
+class BroadcastAggregationsTest {
+    record Sale(int id, int shop, long cents) {}
+
+    private static final List<Sale> SALES = IntStream.range(0, 20_000)
+            .mapToObj(i -> new Sale(i, i * 7 % 40, i * 31L % 1_009))
+            .toList();
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster(String threshold) {
+        return TestCluster.of(
+                1,
+                2,
+                directory,
+                "evenkeel.join.broadcast.minOtherFiles",
+                "10k",
+                "evenkeel.join.broadcast.maxFiles",
+                "20k",
+                "evenkeel.skew.broadcast.threshold",
+                threshold);
+    }
+
+    private Dataset<Sale> sales(TestCluster cluster) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("id,shop,cents"));
+        SALES.forEach(sale -> lines.add(sale.id() + "," + sale.shop() + "," + sale.cents()));
+        return cluster.session()
+                .csv(Files.write(directory.resolve("sales.csv"), lines).toString())
+                .records(Sale.class);
+    }
+
+    private static boolean shuffledSales(TestCluster cluster) {
+        long rows = cluster.events(EngineEvent.TaskEnded.class)
+                .mapToLong(task -> task.metrics().shuffleRecordsWritten())
+                .sum();
+        cluster.forgetEvents();
+        return rows >= SALES.size();
+    }
+
+    private static Map<Integer, Long> totals() {
+        return SALES.stream().collect(Collectors.groupingBy(Sale::shop, Collectors.summingLong(Sale::cents)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAggregationOnTheJoinKeyKeepsItsPartitions(boolean fits) throws IOException {
+        try (TestCluster cluster = cluster(fits ? "1m" : "16b")) {
+            KeyedDataset<Integer, Integer> shops = cluster.session()
+                    .of(IntStream.range(0, 50).boxed().toList())
+                    .keyBy(shop -> shop);
+            KeyedDataset<Integer, Long> sums = sales(cluster)
+                    .keyBy(Sale::shop)
+                    .join(shops)
+                    .withPartitions(7)
+                    .mapValues(pair -> pair.left().cents())
+                    .reduceByKey(Long::sum);
+
+            assertThat(sums.collect()).hasSize(40);
+            assertThat(shuffledSales(cluster)).isEqualTo(!fits);
+            assertThat(sums.fullOuterJoin(shops).count()).isEqualTo(50);
+            assertThat(sums.lookup(3)).containsExactly(totals().get(3));
+            assertThat(sums.collectAsMap()).isEqualTo(totals());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSmallAggregateOfLargeFilesIsBroadcast(boolean fits) throws IOException {
+        try (TestCluster cluster = cluster(fits ? "1m" : "16b")) {
+            KeyedDataset<Integer, Sale> sales = sales(cluster).keyBy(Sale::shop);
+            KeyedDataset<Integer, Long> sums = sales.mapValues(Sale::cents).reduceByKey(Long::sum);
+            Map<Integer, Long> totals = totals();
+            Map<Sale, Long> expected = SALES.stream()
+                    .collect(Collectors.toMap(sale -> sale, sale -> totals.getOrDefault(sale.shop(), 0L)));
+
+            assertThat(sales.join(sums).mapToPair(Pair::value).collect().stream()
+                            .collect(Collectors.toMap(Pair::key, Pair::value)))
+                    .isEqualTo(expected);
+            assertThat(sums.join(sales)
+                            .mapValues(pair -> pair.right().cents())
+                            .reduceByKey(Long::sum)
+                            .collectAsMap())
+                    .isEqualTo(totals);
+            assertThat(shuffledSales(cluster)).isEqualTo(!fits);
+        }
+    }
+
+    @Test
+    void statesThatCannotBeMergedStayInPlace() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            var joined = sales(cluster)
+                    .keyBy(Sale::shop)
+                    .join(cluster.session().of(List.of(3)).keyBy(shop -> shop));
+
+            assertThat(joined.aggregateByKey(() -> 0, (count, pair) -> count + 1, (one, other) -> -1)
+                            .collectAsMap())
+                    .isEqualTo(Map.of(3, 500));
+            assertThat(shuffledSales(cluster)).isTrue();
+        }
+    }
+
+    @Test
+    void anImpureSideOfAJoinWithACollectionIsComputedOnce() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            var joined = sales(cluster)
+                    .mapToPair(sale -> Pair.of(sale.shop(), UUID.randomUUID()))
+                    .join(cluster.session().of(List.of(3)).keyBy(shop -> shop))
+                    .values();
+
+            assertThat(joined.union(joined).distinct().count()).isEqualTo(500);
+        }
+    }
+
+    private static final class Scratch {
+        transient long cents;
+
+        Scratch(long cents) {
+            this.cents = cents;
+        }
+    }
+
+    @Test
+    void onlyValuesThatSurviveAShuffleAreReducedAfterABroadcast() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            var joined = sales(cluster)
+                    .keyBy(Sale::shop)
+                    .join(cluster.session().of(List.of(3)).keyBy(shop -> shop));
+
+            assertThat(joined.mapValues(pair -> BigDecimal.ONE)
+                            .reduceByKey(BigDecimal::add)
+                            .collectAsMap())
+                    .isEqualTo(Map.of(3, BigDecimal.valueOf(500)));
+            assertThat(shuffledSales(cluster)).isFalse();
+            assertThat(joined.mapValues(pair -> new Scratch(7))
+                            .reduceByKey((one, other) -> one)
+                            .map(pair -> pair.value().cents)
+                            .collect())
+                    .containsExactly(7L);
+        }
+    }
+
+    @Test
+    void aLargeAggregateStaysInPlace() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            KeyedDataset<Integer, Sale> sales = sales(cluster).keyBy(Sale::id);
+            var joined = sales.join(sales.mapValues(Sale::cents).reduceByKey(Long::sum));
+
+            assertThat(joined.count()).isEqualTo(SALES.size());
+            assertThat(cluster.events(EngineEvent.WriterChosen.class))
+                    .as("each side is shuffled once")
+                    .hasSize(2);
+            assertThat(joined.explain()).contains("in place").doesNotContain("side broadcast");
+        }
+    }
+
+    @Test
+    void anImpureFunctionRunsOnceForTheSampleAndTheSort() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            LongAccumulator calls = cluster.session().longAccumulator("calls");
+            Dataset<Sale> sales = sales(cluster);
+            KeyedDataset<Integer, Sale> counted = sales.keyBy(sale -> {
+                calls.add(1);
+                return sale.shop();
+            });
+            KeyedDataset<Integer, Long> sums =
+                    sales.keyBy(Sale::shop).mapValues(Sale::cents).reduceByKey(Long::sum);
+
+            assertThat(counted.join(sums)
+                            .map(row -> row.value().left())
+                            .sortBy(Sale::id)
+                            .collect())
+                    .isEqualTo(SALES);
+            assertThat(calls.value()).isEqualTo(SALES.size());
+        }
+    }
+}
