@@ -83,7 +83,7 @@ public final class ComponentReads {
     public Optional<PrunedComponents> some(PartsRead read) {
         BitSet found = columns(read);
         Class<?> record = form.valueType();
-        return found.cardinality() == record.getRecordComponents().length
+        return found.cardinality() == form.parts().size()
                 ? Optional.empty()
                 : Optional.of(new PrunedComponents(Type.getInternalName(record), found));
     }

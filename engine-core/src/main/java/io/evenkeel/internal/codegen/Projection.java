@@ -122,6 +122,9 @@ final class Projection {
             }
             return new Struct(shape, parts);
         }
+        if (value instanceof Value.Selected some) {
+            return layout(some.value(), declared).only(some.read());
+        }
         RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
         if (copied != null && fits(copied, declared)) {
             return copied;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.ComponentSelection;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -9,8 +10,8 @@ import java.util.BitSet;
 import org.objectweb.asm.Type;
 
 /**
- * The identity function on records, which declares that only some components are read downstream. A columnar source can
- * leave the others null or 0. Immutable.
+ * The identity function on records or beans, which declares that only some components are read downstream. A columnar
+ * source can leave the others null or 0. Immutable.
  *
  * @param record the internal name of the record class
  * @param read the components that are read
@@ -38,7 +39,7 @@ public record PrunedComponents(String record, BitSet read)
         if (!isOf(row.getClass())) {
             return row;
         }
-        RecordLoops loops = RecordLoops.of(row.getClass()).orElseThrow();
+        RecordLoops loops = RecordLoops.of(RowForm.Struct.of(RecordShape.of(row.getClass())));
         Class<?>[] types = loops.form().types();
         Vector[] columns = new Vector[types.length];
         read.stream().forEach(i -> {

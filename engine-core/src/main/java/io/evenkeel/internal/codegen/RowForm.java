@@ -71,6 +71,33 @@ public sealed interface RowForm extends InputShape {
         }
     }
 
+    /** Returns the form in which the parts of records, beans and {@code Row}s that are not read are {@link Unread}. */
+    default RowForm only(PartsRead read) {
+        if (read.isAll() || read.parts().keySet().stream().anyMatch(accessor -> part(accessor) == null)) {
+            return this;
+        } else if (this instanceof OrNull nullable) {
+            return new OrNull(nullable.number(), nullable.form().only(read));
+        } else if (this instanceof Struct struct) {
+            List<String> accessors = PartsRead.accessors(valueType());
+            List<RowForm> kept = new ArrayList<>();
+            for (RowForm part : struct.parts()) {
+                PartsRead ofPart = read.parts().get(accessors.get(kept.size()));
+                kept.add(ofPart == null ? new Unread() : part.only(ofPart));
+            }
+            return new Struct(struct.shape(), kept);
+        } else if (this instanceof Elements row && row.schema() != null) {
+            List<RowForm> wanted =
+                    read.parts().keySet().stream().map(this::part).toList();
+            return new Elements(
+                    row.type(),
+                    row.parts().stream()
+                            .map(part -> wanted.contains(part) ? part : new Unread())
+                            .toList(),
+                    row.schema());
+        }
+        return this;
+    }
+
     /** Returns the numbers of the columns that it uses. */
     default BitSet columns() {
         BitSet all = new BitSet();
@@ -208,7 +235,10 @@ public sealed interface RowForm extends InputShape {
         @Override
         public @Nullable RowForm part(String accessor) {
             int component = PartsRead.accessors(shape.type()).indexOf(accessor);
-            return component < 0 ? null : parts.get(component);
+            if (component < 0) {
+                return accessor.equals(PartsRead.exactClass(shape.type())) ? new Unread() : null;
+            }
+            return parts.get(component);
         }
     }
 

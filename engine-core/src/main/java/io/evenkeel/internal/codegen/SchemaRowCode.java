@@ -67,7 +67,8 @@ public final class SchemaRowCode {
         List<Integer> read = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             BitSet columns = parts.get(i).columns();
-            if (wanted == null || columns.isEmpty() || columns.intersects(wanted)) {
+            if (!(parts.get(i) instanceof RowForm.Unread)
+                    && (wanted == null || columns.isEmpty() || columns.intersects(wanted))) {
                 read.add(i);
             }
         }

@@ -107,6 +107,7 @@ final class Calls {
         }
         if (target == null) {
             Value modelled = modelled(resolved, arguments);
+            modelled = modelled != null ? modelled : onPossibleSubclass(resolved, arguments);
             return modelled != null ? modelled : jdk.onUnknownReceiver(resolved, arguments);
         } else if (receiver instanceof Captured function && target.getDeclaringClass() == function.type()) {
             List<Value> rest = arguments.subList(1, arguments.size());
@@ -122,6 +123,28 @@ final class Calls {
             }
         }
         return direct(target, arguments);
+    }
+
+    /**
+     * Finds what a method of an input bean reads if the bean has exactly its declared class. Nothing else is proven, because a
+     * subclass may override the method. Returns null if it is no such call, or has arguments, which an override could read.
+     */
+    private @Nullable Value onPossibleSubclass(Method resolved, List<Value> arguments) {
+        Value bean = arguments.get(0);
+        Method target = containers != null
+                        && arguments.size() == 1
+                        && bean instanceof Value.Input
+                        && RecordShape.isBean(bean.type())
+                ? MethodResolver.select(bean.type(), resolved)
+                : null;
+        if (target == null || ClassFiles.isJdk(target.getDeclaringClass())) {
+            return null;
+        }
+        String name = resolved.getDeclaringClass().getSimpleName() + '.' + resolved.getName();
+        Value result = findings.unknown("calls " + name, List.of(), resolved.getReturnType());
+        findings.read(bean, PartsRead.of(PartsRead.exactClass(bean.type()), PartsRead.ALL));
+        findings.consume(direct(target, arguments));
+        return result;
     }
 
     private static List<Value> withReceiver(Value receiver, List<Value> arguments) {

@@ -24,6 +24,9 @@ final class EngineFunctions {
             findings.read(argument, some.read());
             return Optional.of(Computed.UNKNOWN);
         }
+        if (function instanceof SelectedParts selection) {
+            return Optional.of(values.bounded(new Value.Selected(argument, selection.read())));
+        }
         if (function instanceof Reflective) {
             return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
         }
@@ -53,7 +56,9 @@ final class EngineFunctions {
             Input part = input.part(PartsRead.accessors(input.type()).get(component.index()), type);
             return Optional.of(values.convert(findings.typed(part), Object.class));
         }
-        if (function instanceof ComponentSelection selection && selection.isOf(input.type())) {
+        if (function instanceof ComponentSelection selection
+                && selection.isOf(input.type())
+                && (input.type().isRecord() || findings.isBean(input))) {
             List<String> accessors = PartsRead.accessors(input.type());
             List<Value> parts = new ArrayList<>();
             BitSet selected = selection.read();

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
@@ -69,6 +70,10 @@ final class Fields {
             } catch (IllegalAccessException | InaccessibleObjectException e) {
                 return new Computed(type);
             }
+        }
+        if (field != null && owner instanceof Input bean && RecordShape.isBean(bean.type())) {
+            return values.compute(
+                    type, bean.part(PartsRead.accessor(field.getDeclaringClass(), field.getName()), type));
         }
         return values.compute(type, owner);
     }

@@ -63,6 +63,11 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
         return ACCESSORS.get(record);
     }
 
+    /** Returns the accessor of an empty part that only beans of exactly this class have. Any other value is then read whole. */
+    public static String exactClass(Class<?> bean) {
+        return "class " + bean.getName();
+    }
+
     /** Returns the accessor of an array element. */
     public static String element(int index) {
         return "[" + index + "]";

@@ -64,7 +64,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     /** A primitive part of the input after one widening conversion, boxed or not. The part already counts as read. */
     record Widened(Input source, Class<?> type) implements Value {}
 
-    /** A record built by a canonical constructor that only assigns the components. */
+    /** A record built by a canonical constructor that only assigns the components, or a bean that was pruned. */
     record Struct(Class<?> type, List<Value> parts) implements Value {
 
         public Struct {
@@ -116,6 +116,24 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public int weight() {
             return 1 + row.weight();
+        }
+    }
+
+    /** A value of which only some parts matter, whatever reads it. */
+    record Selected(Value value, PartsRead read) implements Value {
+        @Override
+        public Class<?> type() {
+            return Object.class;
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            return value.reads(read);
+        }
+
+        @Override
+        public int weight() {
+            return 1 + value.weight();
         }
     }
 

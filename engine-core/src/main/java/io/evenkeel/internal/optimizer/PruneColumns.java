@@ -3,14 +3,16 @@ package io.evenkeel.internal.optimizer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.PrunedComponents;
-import io.evenkeel.internal.lambda.PrunedParts;
+import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 
@@ -48,18 +50,25 @@ final class PruneColumns extends OptionalRule {
 
     @Override
     public boolean produced(PlanNode node) {
-        return node instanceof ExchangeNode exchange && isSelection(exchange.value());
+        return node instanceof ExchangeNode exchange
+                && selectionOf(exchange.value()).isPresent();
     }
 
     /** Returns whether a function only declares the columns that are read. */
     static boolean isSelection(Object function) {
-        return function instanceof PrunedComponents || function instanceof PrunedParts;
+        return function instanceof PrunedComponents || function instanceof SelectedParts;
     }
 
+    /** Returns the selection with which a value function ends, if it has been pruned. */
+    static Optional<Object> selectionOf(Object value) {
+        return Projections.userFunctions(value).stream()
+                .filter(PruneColumns::isSelection)
+                .findAny();
+    }
     /** Returns whether a selection has all columns of another one of the same rows. */
     private static boolean covers(Object selection, Object wanted) {
-        return selection instanceof PrunedParts some
-                ? some.read().and(((PrunedParts) wanted).read()).equals(some.read())
+        return selection instanceof SelectedParts some
+                ? some.read().and(((SelectedParts) wanted).read()).equals(some.read())
                 : ((PrunedComponents) selection).covers((PrunedComponents) wanted);
     }
 
@@ -93,22 +102,23 @@ final class PruneColumns extends OptionalRule {
         }
         PlanNode earlier = pruned.get(node);
         if (earlier != null && executed.contains(earlier)) {
-            return covers(inputOf(earlier).value(), wanted) ? earlier : node;
+            return covers(selectionOf(inputOf(earlier).value()).orElseThrow(), wanted) ? earlier : node;
         } else if (whole.contains(node)) {
             return node;
         }
-        if (earlier == null || !inputOf(earlier).value().equals(wanted)) {
+        if (earlier == null || !selectionOf(inputOf(earlier).value()).equals(Optional.of(wanted))) {
             KeyedInput input = inputOf(node);
+            SerializableFunction<Object, Object> value = Projections.inTurn(input.value(), wanted);
             earlier = node instanceof ExchangeNode exchange
-                    ? context.exchangeLike(exchange, input.rows(), input.key(), wanted)
-                    : copies.pairs(node.callSite(), input.rows(), input.key(), wanted);
+                    ? context.exchangeLike(exchange, input.rows(), input.key(), value)
+                    : copies.pairs(node.callSite(), input.rows(), input.key(), value);
             pruned.put(node, earlier);
         }
         return earlier;
     }
 
     private static KeyedInput inputOf(PlanNode node) {
-        return KeyedInput.of(node).orElseThrow().beforePairing();
+        return KeyedInput.of(node).orElseThrow();
     }
 
     private synchronized void markExecuted(PlanNode node, PlanNode chosen) {

@@ -3,13 +3,10 @@ package io.evenkeel.internal.optimizer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
-import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.TopOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.plan.CacheNode;
-import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
 import io.evenkeel.internal.plan.MergeOperator;
@@ -18,9 +15,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +36,8 @@ final class RequiredColumns {
     private RequiredColumns() {}
 
     /**
-     * Returns the exchanges and top-n inputs whose values are unchanged file records, each with a value function that
-     * selects the required columns. That is {@link SameValue} if all are required.
+     * Returns the exchanges and top-n inputs that have a {@link PrunableInput}, each with a function that
+     * selects the required parts of its values. That is {@link SameValue} if all are required.
      *
      * @param readers the functions through which the action reads rows; null if it may read every column
      */
@@ -52,14 +47,12 @@ final class RequiredColumns {
         if (nodes.size() > MAX_NODES) {
             return Map.of();
         }
-        Map<PlanNode, ScannedRows> whole = new LinkedHashMap<>();
+        Map<PlanNode, PrunableInput> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
-            if (node instanceof ExchangeNode exchange) {
-                wholeRecords(exchange)
-                        .filter(rows -> readToKeep(exchange).isPresent())
-                        .ifPresent(rows -> whole.put(exchange, rows));
+            if (node instanceof ExchangeNode exchange && readToKeep(exchange).isPresent()) {
+                PrunableInput.of(exchange).ifPresent(rows -> whole.put(exchange, rows));
             } else if (node instanceof PipeNode pipe && pipe.operator() instanceof TopOperator) {
-                wholeRecords(pipe.input()).ifPresent(rows -> whole.put(pipe.input(), rows));
+                PrunableInput.of(pipe.input()).ifPresent(rows -> whole.put(pipe.input(), rows));
             }
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
@@ -79,43 +72,6 @@ final class RequiredColumns {
     /** Returns what an exchange reads of its values if it passes them on, or some of them, unchanged. */
     private static Optional<PartsRead> readToKeep(ExchangeNode exchange) {
         return exchange.combiner().map(Combiner::readToSelect).orElse(Optional.of(PartsRead.NOTHING));
-    }
-
-    /** Returns the rows of the source if they are the values of a node. */
-    private static Optional<ScannedRows> wholeRecords(PlanNode node) {
-        KeyedInput input = KeyedInput.of(node).orElse(null);
-        if (input == null || input.rows().determinism() == Determinism.INDETERMINATE) {
-            return Optional.empty();
-        } else if (input.pairing().isPresent()) {
-            return records(input.rows().inputs().get(0))
-                    .filter(rows -> input.beforePairing().value() instanceof SameValue);
-        }
-        return input.value() instanceof SameValue ? records(input.rows()) : Optional.empty();
-    }
-
-    /**
-     * Returns the rows of the sources if a node returns file records of one type, at most limited, united, or filtered by pure
-     * predicates.
-     */
-    private static Optional<ScannedRows> records(PlanNode node) {
-        List<Object> predicates = new ArrayList<>();
-        List<RowSource<?>> sources = new ArrayList<>();
-        for (PlanNode at : PlanOrder.of(node, next -> forwardsRows(next) ? next.inputs() : List.of())) {
-            if (at instanceof SourceNode source) {
-                sources.add(source.source());
-            } else if (!forwardsRows(at)) {
-                return Optional.empty();
-            } else if (at instanceof PipeNode pipe) {
-                pipe.operator().rowFunction().ifPresent(predicates::add);
-            }
-        }
-        return ScannedRows.ofAll(sources).filter(rows -> predicates.stream().allMatch(rows.reads()::isPure));
-    }
-
-    private static boolean forwardsRows(PlanNode node) {
-        return node instanceof PipeNode pipe
-                ? pipe.operator().forwardsRows()
-                : node instanceof CacheNode || node instanceof UnionNode;
     }
 
     /** Returns what the functions read; everything for null. */
@@ -174,7 +130,7 @@ final class RequiredColumns {
      */
     private static boolean isPlacedByScanOrder(ReduceNode reduce) {
         return reduce.operator() instanceof ReduceOperator.Rows
-                && wholeRecords(reduce.exchanges().get(0)).isPresent();
+                && PrunableInput.of(reduce.exchanges().get(0)).isPresent();
     }
 
     private void add(PlanNode node, PartsRead more) {

@@ -1,11 +1,15 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.RandomOperator;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -71,6 +75,10 @@ final class ScanColumns {
             boolean forwardsRows = pipe.operator().forwardsRows();
             if (forwardsRows && !readers.isEmpty()) {
                 return Stream.concat(readers.stream(), own.stream()).toList();
+            } else if (pipe.operator() instanceof MapOperator<?, ?> map && !readers.isEmpty()) {
+                PartsRead ofResults =
+                        readers.stream().map(ScanColumns::partsRead).reduce(PartsRead.NOTHING, PartsRead::and);
+                return List.of(new Reader(node, List.of(new Mapped(map.function(), map.partsRead(ofResults)))));
             } else if (!forwardsRows && own.isPresent()) {
                 return List.of(own.get());
             }
@@ -83,7 +91,25 @@ final class ScanColumns {
     }
 
     /** The value function of an exchange, with the inputs that its combiner derives from the value. */
-    private record Combined(Object value, List<RowWork.Input> inputs) {}
+    private record Combined(SerializableFunction<Object, Object> value, List<RowWork.Input> inputs) {}
+
+    /** The function of a map, with the parts of its input that the readers of its results need. */
+    private record Mapped(Object function, PartsRead read) {}
+
+    private static PartsRead partsRead(Reader reader) {
+        PartsRead all = reader.functions().isEmpty() ? PartsRead.ALL : PartsRead.NOTHING;
+        for (Object function : reader.functions()) {
+            if (function instanceof Combined combined) {
+                all = all.and(CombinerInputs.partsRead(combined.value(), combined.inputs()));
+            } else {
+                all = all.and(
+                        function instanceof Mapped map
+                                ? map.read()
+                                : FunctionReads.of(function).read(PartsRead.ALL));
+            }
+        }
+        return all;
+    }
 
     private static Scan all(String reason) {
         return new Scan("reads all columns" + reason, false);
@@ -97,7 +123,9 @@ final class ScanColumns {
             for (Object function : reader.functions()) {
                 BitSet more = function instanceof Combined combined
                         ? RowWork.componentsRead(reads, combined.value(), combined.inputs())
-                        : reads.components(function);
+                        : function instanceof Mapped map
+                                ? reads.both(reads.components(map.function()), map.read())
+                                : reads.components(function);
                 if (more == null) {
                     return all(", since " + reader.node().callSite() + " may read any");
                 }

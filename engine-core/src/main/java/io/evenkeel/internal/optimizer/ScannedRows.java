@@ -1,16 +1,19 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.RowSource;
+import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.lambda.PartsRead;
-import io.evenkeel.internal.lambda.PrunedParts;
+import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -18,11 +21,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The records or {@link Row}s of a source whose columns can be pruned. Immutable.
+ * The records, beans or {@link Row}s of a source whose columns can be pruned. Immutable.
  *
  * @param reads the analysis of functions, which numbers the columns as {@code names} does
  */
-record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema) {
+record ScannedRows(List<String> names, ComponentReads reads, Kind kind) {
+
+    enum Kind {
+        RECORDS,
+        BEANS,
+        ROWS
+    }
 
     /** Returns the layout in which a source reads batches; empty if it returns objects. */
     static Optional<ScanLayout> layout(RowSource<?> source) {
@@ -44,7 +53,18 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
                                         .map(RecordComponent::getName)
                                         .toList(),
                                 reads,
-                                false)));
+                                Kind.RECORDS)))
+                .or(() -> layout(source)
+                        .filter(layout ->
+                                source instanceof FileSource && layout.form().isBean())
+                        .map(layout -> ofBeans(RecordShape.of(layout.valueType()))));
+    }
+
+    private static ScannedRows ofBeans(RecordShape shape) {
+        return new ScannedRows(
+                shape.fields().stream().map(Field::getName).toList(),
+                new ComponentReads(RowForm.Struct.of(shape), ColumnRules.DEFAULT),
+                Kind.BEANS);
     }
 
     private static ScannedRows of(Schema schema) {
@@ -52,7 +72,7 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
                 .<RowForm>mapToObj(i -> new RowForm.Column(i, Object.class))
                 .toList();
         RowForm form = new RowForm.Elements(Row.class, columns, schema);
-        return new ScannedRows(schema.names(), new ComponentReads(form, ColumnRules.DEFAULT), true);
+        return new ScannedRows(schema.names(), new ComponentReads(form, ColumnRules.DEFAULT), Kind.ROWS);
     }
 
     /** Returns the rows of some sources; empty unless all have the same class or schema, and can be pruned. */
@@ -62,6 +82,7 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
                 .filter(first -> sources.stream()
                         .skip(1)
                         .allMatch(other -> other.schema().equals(first.schema())
+                                && other.batchedClass().equals(first.batchedClass())
                                 && other.recordClass().equals(first.recordClass())
                                 && of(other).isPresent()))
                 .flatMap(ScannedRows::of);
@@ -69,9 +90,9 @@ record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema)
 
     /** Returns the identity function that declares these parts as the only ones read; empty if all columns are. */
     Optional<SerializableFunction<Object, Object>> selection(PartsRead read) {
-        if (!haveSchema) {
+        if (kind != Kind.ROWS) {
             return reads.some(read).map(some -> some);
         }
-        return reads.both(null, read) == null ? Optional.empty() : Optional.of(new PrunedParts(read));
+        return reads.both(null, read) == null ? Optional.empty() : Optional.of(new SelectedParts(read));
     }
 }
