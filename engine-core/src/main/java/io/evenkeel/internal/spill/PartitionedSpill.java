@@ -54,7 +54,12 @@ public final class PartitionedSpill implements Closeable {
 
     /** Returns the partition of the keys with a {@link StructuralHash}. */
     public int partition(long hash) {
-        return (int) StructuralHash.finish(StructuralHash.step(level, hash)) & (PARTITIONS - 1);
+        return partition(hash, level, PARTITIONS);
+    }
+
+    /** Returns one of {@code count} partitions, a power of two, independently of those of shuffles and other levels. */
+    public static int partition(long hash, int level, int count) {
+        return (int) StructuralHash.finish(StructuralHash.step(level, hash)) & (count - 1);
     }
 
     /** Adds each pair to a given partition, or drops it for {@link PartitionBuffer#NOWHERE}. */

@@ -3,10 +3,10 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.memory.Unspillable;
+import io.evenkeel.internal.spill.PartitionedSpill;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSerde;
@@ -30,6 +30,9 @@ final class BufferedPartitions implements AutoCloseable {
     private static final int PARTITIONS = 128;
     private static final int SCATTER_BYTES = 1 << 22;
     private static final int PAGE_BYTES = 1 << 14;
+
+    /** No spill has this level, so a partition that is spilled is divided further. */
+    private static final int LEVEL = -1;
 
     /** The memory that it needs besides that of its full pages. */
     static final long FIXED_BYTES = SCATTER_BYTES + 2L * PARTITIONS * PAGE_BYTES;
@@ -78,11 +81,19 @@ final class BufferedPartitions implements AutoCloseable {
     boolean add(Batch pairs) throws IOException {
         long[] hashes = hasher.of(pairs.keys());
         for (int row = 0; row < pairs.size(); row++) {
-            // Mixed again, to be independent of the partitions of shuffles and spills.
-            partitionOfRow[row] = (int) StructuralHash.finish(StructuralHash.step(-1, hashes[row])) & (PARTITIONS - 1);
+            partitionOfRow[row] = PartitionedSpill.partition(hashes[row], LEVEL, PARTITIONS);
         }
         scatter.add(pairs, partitionOfRow);
         return memory.growWithin(bytes, maxBytes);
+    }
+
+    /** Returns the serialised size of the largest partition. */
+    long largestPartitionBytes() throws IOException {
+        scatter.flush();
+        return partitions.stream()
+                .mapToLong(partition -> partition.addedBytes)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the pairs of the next partition, or null after the last. No pairs can be added afterwards. */
@@ -103,8 +114,10 @@ final class BufferedPartitions implements AutoCloseable {
         private final Deque<byte[]> pages = new ArrayDeque<>();
         private ByteWriter openPage = new ByteWriter(0);
         private ByteReader in = new ByteReader();
+        private long addedBytes;
 
         void add(ByteWriter block) {
+            addedBytes += block.position();
             openPage.writeBytes(block.array(), 0, block.position());
             if (openPage.position() >= PAGE_BYTES) {
                 endPage();

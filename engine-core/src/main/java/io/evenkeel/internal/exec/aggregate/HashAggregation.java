@@ -224,7 +224,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /**
      * Works like {@link #merge} for the whole input, which has one row type. If that fits into {@code maxBufferBytes}, each of its
-     * {@link BufferedPartitions} is merged only when the result of the previous one has been read.
+     * {@link BufferedPartitions} is merged only when the result of the previous one has been read. That excludes an input with a large
+     * partition: the state of a hot key cannot be spilled, so it must get its memory before the next operator does.
      */
     void mergeByPartition(BatchSource input, RowType type, long maxBufferBytes) throws Exception {
         BufferedPartitions buffer =
@@ -235,14 +236,21 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             Batch pairs = input.next();
             if (pairs == null) {
                 isColumnar = false;
+                if (StateSizes.OBJECT_FACTOR * buffer.largestPartitionBytes() > maxBufferBytes / 2) {
+                    mergeBuffered();
+                }
                 return;
             }
             hasRoom = buffer.add(pairs);
         }
+        mergeBuffered();
+        merge(input);
+    }
+
+    private void mergeBuffered() throws Exception {
         for (BatchSource partition = nextBuffered(); partition != null; partition = nextBuffered()) {
             merge(partition);
         }
-        merge(input);
     }
 
     private @Nullable BatchSource nextBuffered() throws IOException {

@@ -7,6 +7,8 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.project.BatchReader;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.vector.Batch;
@@ -56,7 +58,11 @@ final class AggregationScene implements AutoCloseable {
     /** Whether the last final step had merged nothing at the end of its input. */
     boolean wasMergedLazily;
 
+    /** Whether another consumer holds all free memory while the result of the final step is read. */
+    boolean starvesResult;
+
     private final AggregationContext context;
+    private final long memoryBytes;
     private final Random random;
     private final int pressureInterval;
 
@@ -64,6 +70,7 @@ final class AggregationScene implements AutoCloseable {
     AggregationScene(Path directory, long memoryBytes, Random random, int pressureInterval) throws IOException {
         this.task = new SpillScene(directory, memoryBytes, SpillScene.small(3), SpillScene.anyPages(random));
         this.context = new AggregationContext(CODECS, task.context(), () -> {}, failedRows::add);
+        this.memoryBytes = memoryBytes;
         this.random = random;
         this.pressureInterval = pressureInterval;
     }
@@ -177,7 +184,12 @@ final class AggregationScene implements AutoCloseable {
             }
             wasMergedLazily = aggregation.groups() == 0 && spills() == 0;
             aggregation.finish();
-            return read(aggregation);
+            try (MemoryLease other = task.memory().lease(new Unspillable("next operator"))) {
+                if (starvesResult) {
+                    other.growUpTo(memoryBytes - task.memory().heldBytes());
+                }
+                return read(aggregation);
+            }
         }
     }
 

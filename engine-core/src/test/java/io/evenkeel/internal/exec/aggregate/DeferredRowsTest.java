@@ -95,4 +95,64 @@ final class DeferredRowsTest {
             assertThat(scene.wasMergedLazily).isEqualTo(bufferMegabytes == 64);
         }
     }
+
+    @Test
+    void aBufferedPartitionSpillsWhileItIsMerged() throws Exception {
+        List<Pair<Object, Object>> rows = IntStream.range(0, 60_000)
+                .mapToObj(row -> new Pair<Object, Object>(row % 5_000, "x".repeat(250) + row))
+                .toList();
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            scene.starvesResult = true;
+
+            assertThat(byKey(scene.merge(COLLECTING, AggregationScene.states(COLLECTING, rows), PLENTY / 4)))
+                    .isEqualTo(expected(COLLECTING, rows));
+            assertThat(scene.wasMergedLazily).isTrue();
+            assertThat(scene.spills()).isPositive();
+        }
+    }
+
+    @Test
+    void severalAggregatorsGetTheirOwnInputs() throws Exception {
+        Combiner<Object, Object> several = Combiners.untyped(new PartsCombiner<>(List.of(
+                new PartsCombiner.Part(value -> value, Combiners.untyped(Combiners.counting())),
+                new PartsCombiner.Part(value -> value, COLLECTING),
+                new PartsCombiner.Part(
+                        value -> (long) ((String) value).length(),
+                        Combiners.untyped(new LongCombiner<>(LongCombiner.Kind.SUM))),
+                new PartsCombiner.Part(value -> ((String) value).substring(4), COLLECTING))));
+        List<Pair<Object, Object>> rows = rows(ROWS, row -> "the value of row " + row);
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            scene.feedsBatches = true;
+            List<Pair<Object, Object>> states = scene.partial(several, rows, PLENTY / 2);
+
+            assertThat(states.size()).isEqualTo(2 * KEYS);
+            assertThat(byKey(scene.merge(several, states))).containsExactlyInAnyOrderEntriesOf(expected(several, rows));
+        }
+    }
+
+    /** The late values fill the buffer once. */
+    @Test
+    void aFullBufferIsDrainedAndFilledAgain() throws Exception {
+        List<Pair<Object, Object>> rows = rows(ROWS, row -> "x".repeat(row < 150_000 ? 15 : 330) + row);
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            scene.feedsBatches = true;
+            List<Pair<Object, Object>> states = scene.partial(COLLECTING, rows, 4 * BufferedPartitions.FIXED_BYTES);
+
+            assertThat(states.size()).isEqualTo(3 * KEYS);
+            assertThat(byKey(scene.merge(COLLECTING, states))).isEqualTo(expected(COLLECTING, rows));
+        }
+    }
+
+    @Test
+    void aHotKeyIsMergedBeforeTheNextOperatorTakesTheMemory() throws Exception {
+        List<Pair<Object, Object>> rows = IntStream.range(0, 12_000)
+                .mapToObj(row -> new Pair<Object, Object>(row % 100 == 0 ? row : -1, "x".repeat(1_000) + row))
+                .toList();
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            scene.starvesResult = true;
+
+            assertThat(byKey(scene.merge(COLLECTING, AggregationScene.states(COLLECTING, rows), PLENTY / 4)))
+                    .isEqualTo(expected(COLLECTING, rows));
+        }
+    }
 }
