@@ -57,6 +57,12 @@ public final class CodecRegistry {
     private final ElementsCodec elements = new ElementsCodec(this);
     private final RowCodecs rows = new RowCodecs(this);
     private final Codec<Object> fallback;
+
+    /** The codecs of the most common elements of collections, which are needed for each row. */
+    private final Codec<Object> strings;
+
+    private final Codec<Object> integers;
+    private final Codec<Object> longs;
     private final CodecNumbers numbers;
     private final Map<Class<?>, Codec<Object>> leaves = new HashMap<>();
     /** Two threads may create the codec of the same class; the results are equal, so either can be used. */
@@ -103,6 +109,9 @@ public final class CodecRegistry {
         byDescriptor.put(NoneCodec.DESCRIPTOR, none);
         byDescriptor.put(TaggedCodec.DESCRIPTOR, tagged);
         byClass.putAll(leaves);
+        strings = forClass(String.class);
+        integers = forClass(Integer.class);
+        longs = forClass(Long.class);
         byClass.put(Optional.class, fromDescriptor("optional"));
     }
 
@@ -423,6 +432,13 @@ public final class CodecRegistry {
 
     /** Returns the codec of a row's schema, or that of another value's class. */
     Codec<Object> forInstance(Object value) {
+        if (value instanceof String) {
+            return strings;
+        } else if (value instanceof Integer) {
+            return integers;
+        } else if (value instanceof Long) {
+            return longs;
+        }
         return value instanceof Row row ? rows.of(row.schema()) : forClass(value.getClass());
     }
 

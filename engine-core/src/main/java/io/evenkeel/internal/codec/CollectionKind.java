@@ -85,8 +85,8 @@ enum CollectionKind {
     /** {@code List.copyOf} returns its argument only if that is an immutable list which rejects null. */
     @SuppressWarnings("ReferenceEquality") // that is the test
     private static boolean acceptsNull(List<?> immutable) {
-        for (Object element : immutable) {
-            if (element == null) {
+        for (int i = 0; i < immutable.size(); i++) {
+            if (immutable.get(i) == null) {
                 return true;
             }
         }

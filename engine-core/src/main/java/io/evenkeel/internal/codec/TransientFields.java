@@ -51,7 +51,7 @@ final class TransientFields {
 
     /** Returns how many more objects may be visited, or {@link #FOUND}. */
     private static int search(@Nullable Object value, int budget) {
-        if (value == null || value instanceof String || budget == FOUND) {
+        if (value == null || isCommonLeaf(value) || budget == FOUND) {
             return budget;
         }
         List<Field> fields = REFERENCES.get(value.getClass()).orElse(null);
@@ -70,6 +70,11 @@ final class TransientFields {
             left = search(element, left);
         }
         return left;
+    }
+
+    /** Saves the lookups by class for most elements of keys. */
+    private static boolean isCommonLeaf(Object value) {
+        return value instanceof String || value instanceof Integer || value instanceof Long;
     }
 
     private static Collection<?> elementsOf(Object value) {
