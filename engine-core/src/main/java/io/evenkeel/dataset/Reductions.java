@@ -66,7 +66,8 @@ final class Reductions {
             inputs.add(placed.rows());
             projections.add(new KeyedSide(placed.key(), placed.value()));
         }
-        return new MergeNode(session.newNode(), site, inputs, new ReduceInPlace(operator, projections));
+        boolean combines = sides.get(0).combiner().isPresent();
+        return new MergeNode(session.newNode(), site, inputs, new ReduceInPlace(operator, projections, combines));
     }
 
     private static Side brought(EngineSession session, CallSite site, Side side, Partitioning partitioning) {
@@ -139,18 +140,17 @@ final class Reductions {
     }
 
     /** Returns the original sides, before any was shuffled to match the others. */
-    @SuppressWarnings("ReferenceEquality")
     private static List<Side> sides(MergeNode merge, ReduceInPlace reduce) {
-        Optional<Combiner<Object, Object>> combiner = reduce.operator() instanceof ReduceOperator.Aggregate aggregate
-                ? Optional.of(aggregate.combiner())
-                : Optional.empty();
+        Optional<Combiner<Object, Object>> combiner =
+                reduce.combinesOnMapSide() && reduce.operator() instanceof ReduceOperator.Aggregate aggregate
+                        ? Optional.of(aggregate.combiner())
+                        : Optional.empty();
         List<Side> sides = new ArrayList<>();
         for (int number = 0; number < merge.inputs().size(); number++) {
             PlanNode input = merge.inputs().get(number);
             KeyedSide side = reduce.sides().get(number);
-            boolean isBrought = input instanceof ReduceNode && input.callSite() == merge.callSite();
             sides.add(
-                    isBrought
+                    merge.shuffles(number)
                             ? Side.of(((ReduceNode) input).exchanges().get(0))
                             : new Side(input, side.key(), side.value(), combiner));
         }

@@ -114,7 +114,7 @@ final class CachedPairs {
                                 context.newNode(),
                                 merge.callSite(),
                                 rows,
-                                new ReduceInPlace(reduce.operator(), sides))));
+                                new ReduceInPlace(reduce.operator(), sides, reduce.combinesOnMapSide()))));
     }
 
     private Optional<PlanNode> rewrite(PipeNode pipe, PlanNode input) {

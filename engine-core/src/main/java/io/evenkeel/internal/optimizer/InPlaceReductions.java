@@ -33,13 +33,12 @@ final class InPlaceReductions {
     }
 
     /** Returns the side of a join in place that is shuffled to the partitions of the other; -1 if there is none, or no such join. */
-    @SuppressWarnings("ReferenceEquality") // the nodes of one call share their call site
     static int shuffledSide(PlanNode node) {
-        if (node instanceof MergeNode && ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.AnyJoin) {
+        if (node instanceof MergeNode merge
+                && ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.AnyJoin) {
             for (int side = 0; side < node.inputs().size(); side++) {
-                if (node.inputs().get(side) instanceof ReduceNode input
-                        && input.operator() instanceof ReduceOperator.Pairs
-                        && input.callSite() == node.callSite()) {
+                if (merge.shuffles(side)
+                        && ((ReduceNode) merge.inputs().get(side)).operator() instanceof ReduceOperator.Pairs) {
                     return side;
                 }
             }
@@ -52,10 +51,11 @@ final class InPlaceReductions {
         return JoinDecisions.isShuffleJoin(node) || shuffledSide(node) >= 0;
     }
 
-    /** Returns that join if a node aggregates in its partitions, and could do so after a shuffle instead; otherwise empty. */
+    /** Returns that join if a node aggregates in its partitions, and could shuffle partial results instead; otherwise empty. */
     static Optional<PlanNode> joinBelowAggregation(PlanNode node) {
         if (!(node instanceof MergeNode
-                && ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.Aggregate aggregate)) {
+                && ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.Aggregate aggregate
+                && inPlace(node).combinesOnMapSide())) {
             return Optional.empty();
         }
         return Optional.of(belowPipes(node.inputs().get(0)))

@@ -29,6 +29,12 @@ public final class MergeNode extends PlanNode {
         return operator;
     }
 
+    /** Returns whether this node's own operation has shuffled an input to the partitions of the others. */
+    @SuppressWarnings("ReferenceEquality") // the nodes of one call share their call site
+    public boolean shuffles(int input) {
+        return inputs().get(input) instanceof ReduceNode reader && reader.callSite() == callSite();
+    }
+
     @Override
     public String describe() {
         return operator.describe();

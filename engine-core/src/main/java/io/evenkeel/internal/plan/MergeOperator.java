@@ -137,8 +137,13 @@ public sealed interface MergeOperator extends Serializable {
         }
     }
 
-    /** Applies a reduce operator, partition by partition, to inputs that are already partitioned by key. */
-    record ReduceInPlace(ReduceOperator operator, List<KeyedSide> sides) implements MergeOperator {
+    /**
+     * Applies a reduce operator, partition by partition, to inputs that are already partitioned by key.
+     *
+     * @param combinesOnMapSide whether an aggregation would do so if its input had to be shuffled
+     */
+    record ReduceInPlace(ReduceOperator operator, List<KeyedSide> sides, boolean combinesOnMapSide)
+            implements MergeOperator {
 
         /** Copies the sides. */
         public ReduceInPlace {

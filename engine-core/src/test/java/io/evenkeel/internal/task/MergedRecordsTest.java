@@ -220,7 +220,7 @@ class MergedRecordsTest {
         @Override
         MergeOperator operator() {
             return new MergeOperator.ReduceInPlace(
-                    new ReduceOperator.Join(JoinType.LEFT_OUTER), List.of(side(), side()));
+                    new ReduceOperator.Join(JoinType.LEFT_OUTER), List.of(side(), side()), false);
         }
 
         @Override
@@ -252,7 +252,7 @@ class MergedRecordsTest {
 
         @Override
         MergeOperator operator() {
-            return new MergeOperator.ReduceInPlace(new ReduceOperator.Group(), List.of(side()));
+            return new MergeOperator.ReduceInPlace(new ReduceOperator.Group(), List.of(side()), false);
         }
 
         @Override
@@ -290,7 +290,8 @@ class MergedRecordsTest {
             return new MergeOperator.ReduceInPlace(
                     new ReduceOperator.Aggregate(
                             Combiners.untyped(Combiners.<String>reducing((left, right) -> larger(left, right)))),
-                    List.of(side()));
+                    List.of(side()),
+                    false);
         }
 
         @Override

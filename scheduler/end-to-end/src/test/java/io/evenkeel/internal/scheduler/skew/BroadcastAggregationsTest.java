@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,10 +49,14 @@ class BroadcastAggregationsTest {
     }
 
     private Dataset<Sale> sales(TestCluster cluster) throws IOException {
+        return csv(cluster, "sales.csv", SALES);
+    }
+
+    private Dataset<Sale> csv(TestCluster cluster, String name, List<Sale> sales) throws IOException {
         List<String> lines = new ArrayList<>(List.of("id,shop,cents"));
-        SALES.forEach(sale -> lines.add(sale.id() + "," + sale.shop() + "," + sale.cents()));
+        sales.forEach(sale -> lines.add(sale.id() + "," + sale.shop() + "," + sale.cents()));
         return cluster.session()
-                .csv(Files.write(directory.resolve("sales.csv"), lines).toString())
+                .csv(Files.write(directory.resolve(name), lines).toString())
                 .records(Sale.class);
     }
 
@@ -197,6 +202,54 @@ class BroadcastAggregationsTest {
                             .collect())
                     .isEqualTo(SALES);
             assertThat(calls.value()).isEqualTo(SALES.size());
+        }
+    }
+
+    @Test
+    void anAggregationWithoutMapSideCombiningNeverGetsIt() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            KeyedDataset<Integer, Long> sums = sales(cluster)
+                    .keyBy(Sale::shop)
+                    .join(cluster.session()
+                            .of(IntStream.range(0, 50).boxed().toList())
+                            .keyBy(shop -> shop))
+                    .mapValues(pair -> pair.left().cents())
+                    .withoutMapSideCombining()
+                    .reduceByKey(Long::sum);
+
+            for (KeyedDataset<Integer, Long> result : List.of(sums, sums.withPartitions(13))) {
+                assertThat(result.explain()).doesNotContain("combining sum");
+                assertThat(result.collectAsMap()).isEqualTo(totals());
+            }
+        }
+    }
+
+    @Test
+    void aLargeAggregateWithAnEmptyFirstPartitionFallsBackToAShuffle() throws IOException {
+        try (TestCluster cluster = cluster("20k")) {
+            KeyedDataset<Integer, Sale> sales = sales(cluster).keyBy(Sale::id);
+            Set<Integer> sampled = Set.copyOf(sales.mapValues(Sale::cents)
+                    .reduceByKey(Long::sum)
+                    .withPartitions(4)
+                    .keys()
+                    .glom()
+                    .first());
+            List<Sale> others =
+                    SALES.stream().filter(sale -> !sampled.contains(sale.id())).toList();
+            KeyedDataset<Integer, Long> sums = csv(cluster, "others.csv", others)
+                    .keyBy(Sale::id)
+                    .mapValues(Sale::cents)
+                    .reduceByKey(Long::sum)
+                    .withPartitions(4);
+            cluster.forgetEvents();
+
+            assertThat(sales.join(sums).mapValues(pair -> pair.right()).collectAsMap())
+                    .isEqualTo(others.stream().collect(Collectors.toMap(Sale::id, Sale::cents)));
+            assertThat(cluster.events(EngineEvent.JobStarted.class))
+                    .anyMatch(job -> job.description().startsWith("fetch a side to broadcast"));
+            assertThat(cluster.events(EngineEvent.WriterChosen.class))
+                    .as("each side is shuffled once")
+                    .hasSize(2);
         }
     }
 }
