@@ -28,7 +28,10 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
             new ByteSize(Long.MAX_VALUE),
             "Maximum size of the input files of a join side that is broadcast automatically, if"
                     + " those of the other side are much larger. For large files followed by a filter, the"
-                    + " size after filtering is estimated from a sample. If it is not set, the limit rises with the heap"
+                    + " size after filtering is estimated from a sample. If all functions before the join are pure, a"
+                    + " collection counts with its encoded size, and an aggregation that is joined with a scan with"
+                    + " the size of its result, estimated from one partition."
+                    + " If it is not set, the limit rises with the heap"
                     + " and the size of the other side. 0b disables automatic broadcasts.");
 
     public static final Setting<ByteSize> LARGE_FILES = Setting.size(
@@ -37,7 +40,7 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "Minimum size of the input files of the other (probe) side for an automatic broadcast.");
+            "Minimum size of the input files and collections of the other (probe) side for an automatic broadcast.");
 
     public static final Setting<Integer> FILTERED_KEYS = Setting.integer(
             "evenkeel.join.keyFilter.maxKeys",
@@ -55,7 +58,7 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "Minimum size of the input files of the side to which a runtime filter is applied.");
+            "Minimum size of the input files and collections of the side to which a runtime filter is applied.");
 
     public static StrategySettings from(Configuration configuration) {
         return new StrategySettings(

@@ -10,6 +10,7 @@ import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,5 +82,40 @@ class AddRuntimeFilterTest {
     void notWhereKeysMayBeOthersTheNextTime() throws IOException {
         assertThat(shuffled(false, "evenkeel.join.keyFilter.minOtherFiles", "0b"))
                 .isEqualTo(SALES + SHOPS / 100);
+    }
+
+    @Test
+    void aCollectionIsFilteredAndItsImpureFunctionsRunOncePerRow() {
+        List<Sale> sales = IntStream.range(0, SALES)
+                .mapToObj(row -> new Sale(row % SHOPS, row))
+                .toList();
+        try (TestCluster cluster = TestCluster.of(2, 2, directory, "evenkeel.join.keyFilter.minOtherFiles", "10k")) {
+            EngineSession session = cluster.session();
+            LongAccumulator calls = session.longAccumulator("calls");
+            var shops = session.of(sales.subList(0, SHOPS))
+                    .filter(shop -> counted(calls, shop).shop() % 100 == 0)
+                    .keyBy(shop -> counted(calls, shop).shop());
+            Dataset<Sale> joined = session.of(sales)
+                    .keyBy(sale -> counted(calls, sale).shop())
+                    .mapValues(sale -> counted(calls, sale))
+                    .join(shops)
+                    .map(row -> row.value().left());
+
+            assertThat(joined.sortBy(Sale::cents).collect())
+                    .isEqualTo(sales.stream()
+                            .filter(sale -> sale.shop() % 100 == 0)
+                            .toList());
+            assertThat(joined.union(joined).count()).isEqualTo(2 * SALES / 100);
+            assertThat(calls.value()).isEqualTo(2 * SALES + SHOPS + SHOPS / 100);
+            assertThat(cluster.events(EngineEvent.TaskEnded.class)
+                            .mapToLong(task -> task.metrics().shuffleRecordsWritten())
+                            .sum())
+                    .isLessThan(SALES / 10);
+        }
+    }
+
+    private static Sale counted(LongAccumulator calls, Sale sale) {
+        calls.add(1);
+        return sale;
     }
 }
