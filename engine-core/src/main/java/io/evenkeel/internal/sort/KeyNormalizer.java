@@ -7,6 +7,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.Words;
 import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ final class KeyNormalizer {
     private static final int ZERO = 0x80;
     private static final int NO_EXPONENT = 0xC0;
     private static final int MAX_SHORT_EXPONENT = 60;
+
+    /** The smallest number of 19 digits. */
+    private static final long LONG_DECIMAL = 1_000_000_000_000_000_000L;
 
     private final Writer writer;
 
@@ -148,17 +152,18 @@ final class KeyNormalizer {
 
     private static void invert(ByteWriter out, int start) {
         byte[] bytes = out.array();
-        for (int i = start; i < out.position(); i++) {
-            bytes[i] = (byte) ~bytes[i];
+        int at = start;
+        for (; at <= out.position() - Long.BYTES; at += Long.BYTES) {
+            Words.set(bytes, at, ~Words.get(bytes, at));
+        }
+        for (; at < out.position(); at++) {
+            bytes[at] = (byte) ~bytes[at];
         }
     }
 
     private static void writeWord(long word, ByteWriter out) {
         int start = out.skip(Long.BYTES);
-        byte[] bytes = out.array();
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[start + i] = (byte) (word >>> (Long.SIZE - Byte.SIZE * (i + 1)));
-        }
+        Words.set(out.array(), start, Long.reverseBytes(word));
     }
 
     private static void writeString(Vector column, int row, ByteWriter out) {
@@ -213,27 +218,48 @@ final class KeyNormalizer {
 
     private static void writeDecimal(Batch keys, int column, int row, ByteWriter out) {
         long unscaled = keys.column(column).get(row);
-        if (unscaled == 0 && keys.column(column + 2).value(row) instanceof BigDecimal large) {
-            writeDecimal(large.signum(), large.unscaledValue().abs().toString(), large.scale(), out);
+        int start = out.position();
+        int signum = Long.signum(unscaled);
+        if (unscaled >= LONG_DECIMAL || unscaled <= -LONG_DECIMAL) {
+            writeMagnitude(
+                    Long.toUnsignedString(Math.abs(unscaled)),
+                    (int) keys.column(column + 1).get(row),
+                    out);
+        } else if (unscaled != 0) {
+            writeMagnitude(Math.abs(unscaled), (int) keys.column(column + 1).get(row), out);
+        } else if (keys.column(column + 2).value(row) instanceof BigDecimal large && large.signum() != 0) {
+            signum = large.signum();
+            writeMagnitude(large.unscaledValue().abs().toString(), large.scale(), out);
         } else {
-            int scale = (int) keys.column(column + 1).get(row);
-            writeDecimal(Long.signum(unscaled), Long.toString(Math.abs(unscaled)), scale, out);
+            out.writeByte(ZERO);
+        }
+        if (signum < 0) {
+            invert(out, start);
         }
     }
 
-    private static void writeDecimal(int signum, String digits, int scale, ByteWriter out) {
-        if (signum == 0) {
-            out.writeByte(ZERO);
-            return;
+    /** Writes a positive number of at most 18 digits. */
+    private static void writeMagnitude(long unscaled, int scale, ByteWriter out) {
+        int digits = 1;
+        for (long power = 10; power <= unscaled; power *= 10) {
+            digits++;
         }
-        int start = out.position();
-        long exponent = (long) digits.length() - scale;
-        if (Math.abs(exponent) <= MAX_SHORT_EXPONENT) {
-            out.writeByte(NO_EXPONENT + (int) exponent);
-        } else {
-            out.writeByte(NO_EXPONENT + Long.signum(exponent) * (MAX_SHORT_EXPONENT + 1));
-            writeWord(exponent ^ Long.MIN_VALUE, out);
+        writeExponent((long) digits - scale, out);
+        long rest = digits % 2 == 0 ? unscaled : 10 * unscaled;
+        int pairs = (digits + 1) / 2;
+        for (; rest % 100 == 0; rest /= 100) {
+            pairs--;
         }
+        int start = out.skip(pairs + 1);
+        byte[] bytes = out.array();
+        bytes[start + pairs] = 0;
+        for (int i = pairs - 1; i >= 0; i--, rest /= 100) {
+            bytes[start + i] = (byte) (1 + rest % 100);
+        }
+    }
+
+    private static void writeMagnitude(String digits, int scale, ByteWriter out) {
+        writeExponent((long) digits.length() - scale, out);
         int length = digits.length();
         while (digits.charAt(length - 1) == '0') {
             length--;
@@ -242,8 +268,14 @@ final class KeyNormalizer {
             out.writeByte(1 + 10 * (digits.charAt(i) - '0') + (i + 1 < length ? digits.charAt(i + 1) - '0' : 0));
         }
         out.writeByte(0);
-        if (signum < 0) {
-            invert(out, start);
+    }
+
+    private static void writeExponent(long exponent, ByteWriter out) {
+        if (Math.abs(exponent) <= MAX_SHORT_EXPONENT) {
+            out.writeByte(NO_EXPONENT + (int) exponent);
+        } else {
+            out.writeByte(NO_EXPONENT + Long.signum(exponent) * (MAX_SHORT_EXPONENT + 1));
+            writeWord(exponent ^ Long.MIN_VALUE, out);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.RowContainer;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ final class SortBuffer {
     /** Null if prefixes are exact. */
     private final @Nullable SortKeys keys;
 
+    /** The keys by their index, if {@link #keys} has only their normalized forms; otherwise null. */
+    private final @Nullable RowContainer originalKeys;
+
     private @Nullable GroupByHash distinct;
     private int[] scratch = {};
     private long[] words = {};
@@ -47,6 +51,8 @@ final class SortBuffer {
         this.order = order;
         this.values = context.newContainer(valueType);
         this.keys = order.isExact() ? null : new SortKeys(order);
+        this.originalKeys =
+                order.encoded() instanceof SortOrder.Normalized ? context.newContainer(order.keyType()) : null;
         this.distinct = order.isExact() ? null : GroupByHash.ofEncodings(order.keyType());
     }
 
@@ -67,6 +73,7 @@ final class SortBuffer {
         for (int row = 0; row < count; row++) {
             length += lengths[row];
         }
+        bytes += originalKeys == null ? 0 : originalKeys.bytes(moreKeys);
         return bytes + keys.bytes(count, length) + (distinct == null ? 0 : distinct.bytes(count) + 2 * length);
     }
 
@@ -84,22 +91,37 @@ final class SortBuffer {
         }
         if (keys == null) {
             order.exactPrefixes(moreKeys, words, size);
-        } else if (distinct == null) {
-            for (int row = 0; row < count; row++) {
-                words[size + row] = keys.add(moreKeys, row);
-            }
         } else {
-            int[] groups = scratch(count);
-            distinct.add(moreKeys, groups);
-            for (int row = 0; row < count; row++) {
-                words[size + row] = groups[row] >= 0 ? groups[row] : keys.add(moreKeys, row);
-            }
-            if (keys.size() >= MIN_JUDGED_KEYS && keys.size() > MAX_DISTINCT_SHARE * (size + count)) {
-                distinct = null;
-            }
+            addKeys(keys, moreKeys);
         }
         values.add(moreValues);
         size += count;
+    }
+
+    private void addKeys(SortKeys list, Batch more) {
+        int count = more.size();
+        int[] rows = scratch(count);
+        if (distinct == null) {
+            Arrays.fill(rows, 0, count, GroupByHash.NONE);
+        } else {
+            distinct.add(more, rows);
+        }
+        // The positions of the new keys overwrite the groups that have been read.
+        int added = 0;
+        for (int row = 0; row < count; row++) {
+            if (rows[row] >= 0) {
+                words[size + row] = rows[row];
+            } else {
+                words[size + row] = list.add(more, row);
+                rows[added++] = row;
+            }
+        }
+        if (originalKeys != null && added > 0) {
+            originalKeys.add(added == count ? more : more.picked(rows, added));
+        }
+        if (list.size() >= MIN_JUDGED_KEYS && list.size() > MAX_DISTINCT_SHARE * (size + count)) {
+            distinct = null;
+        }
     }
 
     /** Sorts the rows; equal keys keep their order. Throws what the comparator throws. */
@@ -142,6 +164,11 @@ final class SortBuffer {
             for (int i = 0; i < count; i++) {
                 longs[i] = sorted[2 * (from + i)] ^ Long.MIN_VALUE;
             }
+        } else if (intoKeys != null && originalKeys != null) {
+            for (int i = 0; i < count; i++) {
+                rows[i] = (int) words[rows[i]];
+            }
+            originalKeys.take(rows, count, intoKeys);
         } else if (intoKeys != null && keys != null) {
             intoKeys.size(0);
             for (int i = 0; i < count; i++) {

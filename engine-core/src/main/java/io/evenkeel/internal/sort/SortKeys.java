@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of keys whose prefixes are not {@link SortOrder#isExact exact}. It stores their encodings, and decodes a key once, when it is
+ * A list of keys whose prefixes are not {@link SortOrder#isExact exact}. It stores their encodings or normalized forms, and decodes a key once, when it is
  * first compared as an object. Confined to the task's thread.
  */
 final class SortKeys {
@@ -35,10 +35,6 @@ final class SortKeys {
     /** The offset of each encoding, and the end of the last one. */
     private int[] offsets = new int[16];
 
-    /** The bytes that are compared, and their offsets: the normalized keys if the order has them, or else the encodings. */
-    private final ByteWriter compared;
-
-    private int[] comparedOffsets;
     private final @Nullable KeyNormalizer normalizer;
 
     private @Nullable Object[] decoded = {};
@@ -49,8 +45,6 @@ final class SortKeys {
         this.order = order;
         this.encodedOrder = order.encoded();
         this.normalizer = encodedOrder instanceof SortOrder.Normalized normalized ? normalized.normalizer() : null;
-        this.compared = normalizer == null ? encodings : new ByteWriter(0);
-        this.comparedOffsets = normalizer == null ? offsets : offsets.clone();
     }
 
     int size() {
@@ -64,24 +58,22 @@ final class SortKeys {
 
     /** Returns the memory needed to hold and sort these keys and some more, whose encodings have a total length. */
     long bytes(int moreKeys, long moreLength) {
-        long length = encodings.position() + moreLength;
+        long length = encodings.position() + (normalizer == null ? 1 : 2) * moreLength;
         long keys = (long) size + moreKeys;
         long objects = encodedOrder == null ? OBJECT_BYTES * keys + OBJECT_FACTOR * length : 0;
-        long normalized = normalizer == null ? 0 : 2 * (compared.position() + 2 * moreLength + Integer.BYTES * keys);
-        return 2 * length + KEY_BYTES * keys + objects + normalized;
+        return 2 * length + KEY_BYTES * keys + objects;
     }
 
     /** Appends one key of a batch, and returns its index. */
     int add(Batch keys, int row) {
         if (size + 1 == offsets.length) {
             offsets = Arrays.copyOf(offsets, 2 * offsets.length);
-            comparedOffsets = normalizer == null ? offsets : Arrays.copyOf(comparedOffsets, offsets.length);
         }
-        if (normalizer != null) {
-            normalizer.write(keys, row, compared);
-            comparedOffsets[size + 1] = compared.position();
+        if (normalizer == null) {
+            keys.write(row, encodings);
+        } else {
+            normalizer.write(keys, row, encodings);
         }
-        keys.write(row, encodings);
         offsets[size + 1] = encodings.position();
         longest = Math.max(longest, encodings.position() - offsets[size]);
         return size++;
@@ -90,11 +82,10 @@ final class SortKeys {
     void clear() {
         Arrays.fill(decoded, null);
         encodings.reset();
-        compared.reset();
         size = 0;
     }
 
-    /** Appends a key to a batch. */
+    /** Appends a key to a batch. A normalized key cannot be decoded. */
     void copyTo(int key, Batch into) {
         into.read(open(key));
     }
@@ -111,8 +102,7 @@ final class SortKeys {
     private long prefix(int key, int depth) {
         return encodedOrder == null
                 ? 0
-                : order.flippedBits()
-                        ^ encodedOrder.prefix(compared.array(), comparedOffsets[key], comparedOffsets[key + 1], depth);
+                : order.flippedBits() ^ encodedOrder.prefix(encodings.array(), offsets[key], offsets[key + 1], depth);
     }
 
     /** Compares a key with one of another list, or of this one. Throws what the comparator throws. */
@@ -127,12 +117,12 @@ final class SortKeys {
             return Objects.requireNonNull(order.objects()).compare(object(key), other.object(otherKey));
         }
         return encodedOrder.compare(
-                compared.array(),
-                comparedOffsets[key],
-                comparedOffsets[key + 1],
-                other.compared.array(),
-                other.comparedOffsets[otherKey],
-                other.comparedOffsets[otherKey + 1]);
+                encodings.array(),
+                offsets[key],
+                offsets[key + 1],
+                other.encodings.array(),
+                other.offsets[otherKey],
+                other.offsets[otherKey + 1]);
     }
 
     private @Nullable Object object(int key) {
@@ -173,7 +163,7 @@ final class SortKeys {
             int first = (int) pairs[2 * start + 1];
             boolean continues = normalizer == null
                     ? provesEqualCharacters(prefix)
-                    : comparedOffsets[first + 1] - comparedOffsets[first] > depth + Long.BYTES;
+                    : offsets[first + 1] - offsets[first] > depth + Long.BYTES;
             if (end - start >= MIN_REFINED && depth < MAX_DEPTH && continues) {
                 sort(pairs, work, start, end, depth + Long.BYTES);
             } else if (end - start > 1 && (continues || normalizer == null)) { // normalized keys that end are equal

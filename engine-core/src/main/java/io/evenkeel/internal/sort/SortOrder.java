@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Words;
 import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -134,11 +135,16 @@ public record SortOrder(
         }
     }
 
-    /** Compares the bytes that a normalizer writes, which {@link SortKeys} stores beside the encodings. */
+    /** Compares the bytes that a normalizer writes, which {@link SortKeys} stores instead of the encodings. */
     record Normalized(KeyNormalizer normalizer) implements Encoded {
 
         @Override
         public long prefix(byte[] bytes, int start, int end, int depth) {
+            int length = end - start - depth;
+            if (length > 0 && start + depth <= bytes.length - Long.BYTES) {
+                long word = Long.reverseBytes(Words.get(bytes, start + depth));
+                return word & (-1L << (Byte.SIZE * Math.max(0, Long.BYTES - length)));
+            }
             long prefix = 0;
             for (int i = start + depth; i < start + depth + Long.BYTES; i++) {
                 prefix = prefix << Byte.SIZE | (i < end ? bytes[i] & 0xFF : 0);

@@ -8,11 +8,14 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,29 +31,46 @@ final class KeyNormalizerTest {
         return text.toString();
     }
 
-    @Test
-    void theBytesOfStringsHaveTheOrderOfTheirChars() {
+    /** Has up to 25 digits, many of them zeros, so that equal numbers are stored both as words and as objects. */
+    private static BigDecimal decimal(Random random) {
+        BigDecimal number = new BigDecimal(
+                new BigInteger(random.nextInt(66), random), random.nextInt(random.nextBoolean() ? 3 : 160) - 80);
+        return (random.nextBoolean() ? number : number.negate()).setScale(number.scale() + random.nextInt(6));
+    }
+
+    private static <T extends Comparable<T>> void check(Function<Random, T> generator) {
         Seeds.each("KeyNormalizerTest", 2, seed -> {
             Random random = new Random(seed);
-            List<String> strings =
-                    IntStream.range(0, 3_000).mapToObj(row -> text(random)).toList();
+            List<T> values = IntStream.range(0, 3_000)
+                    .mapToObj(row -> generator.apply(random))
+                    .toList();
             BatchBuilder builder = BatchBuilder.ofKeys(new RecordedTask(0, 0).codecs());
-            strings.forEach(builder::add);
+            values.forEach(builder::add);
             Batch keys = builder.build();
-            KeyOrder ascending = new KeyOrder(List.of(new KeyOrder.Direction(false, true)));
-            KeyNormalizer normalizer = Objects.requireNonNull(KeyNormalizer.of(keys.rowType(), ascending));
-            byte[][] normalized = new byte[strings.size()][];
-            Arrays.setAll(normalized, row -> {
-                ByteWriter out = new ByteWriter(0);
-                normalizer.write(keys, row, out);
-                return out.toByteArray();
-            });
-
-            assertThat(IntStream.range(0, strings.size())
-                            .boxed()
-                            .sorted(Comparator.comparing(row -> normalized[row], Arrays::compareUnsigned))
-                            .map(strings::get))
-                    .isEqualTo(strings.stream().sorted().toList());
+            for (KeyOrder order : List.of(KeyOrder.ASCENDING, KeyOrder.DESCENDING)) {
+                KeyNormalizer normalizer = Objects.requireNonNull(KeyNormalizer.of(keys.rowType(), order));
+                byte[][] normalized = new byte[values.size()][];
+                Arrays.setAll(normalized, row -> {
+                    ByteWriter out = new ByteWriter(0);
+                    normalizer.write(keys, row, out);
+                    return out.toByteArray();
+                });
+                assertThat(IntStream.range(0, values.size())
+                                .boxed()
+                                .sorted(Comparator.comparing(row -> normalized[row], Arrays::compareUnsigned))
+                                .map(values::get))
+                        .isEqualTo(values.stream().sorted(order).toList());
+            }
         });
+    }
+
+    @Test
+    void theBytesOfStringsHaveTheOrderOfTheirChars() {
+        check(KeyNormalizerTest::text);
+    }
+
+    @Test
+    void theBytesOfDecimalsHaveTheOrderOfTheirValues() {
+        check(KeyNormalizerTest::decimal);
     }
 }

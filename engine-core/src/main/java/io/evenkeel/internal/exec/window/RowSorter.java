@@ -5,7 +5,10 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.ValueList;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowDecoder;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.sort.ObjectSort;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
@@ -13,6 +16,7 @@ import io.evenkeel.internal.spill.BatchList;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Positions;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Objects;
@@ -28,6 +32,12 @@ final class RowSorter {
 
     /** Its type widens until it accepts all sort keys. */
     private final BatchBuilder keys;
+
+    // The columnar evaluation of sort keys, which is set up for the first large group.
+    private @Nullable BatchView view;
+    private @Nullable ColumnRows lastColumns;
+    private @Nullable RowProjection projection;
+    private @Nullable Batch projected;
 
     RowSorter(ReduceInputs inputs, int input, RowOrder order) {
         this.inputs = inputs;
@@ -99,12 +109,36 @@ final class RowSorter {
     }
 
     private Batch keysOf(Batch rows) throws Exception {
+        Batch copied = keys.hasRowType() && rows.size() >= ColumnRows.FEWEST_ROWS ? project(rows) : null;
+        if (copied != null) {
+            return copied;
+        }
         IntFunction<@Nullable Object> decoded = decoder.of(rows);
         keys.clear();
         for (int row = 0; row < rows.size(); row++) {
             keys.add(order.keyOf(decoded.apply(row)));
         }
         return keys.build();
+    }
+
+    /** Returns the sort keys without creating objects, or null if that is not possible. */
+    @SuppressWarnings("ReferenceEquality") // as above
+    private @Nullable Batch project(Batch rows) {
+        view = view == null ? new BatchView(decoder.rowType()) : view;
+        ColumnRows columns = view.of(rows);
+        if (!columns.isLike(lastColumns)) {
+            projection = RowProjection.of(columns, order.key()).orElse(null);
+        }
+        lastColumns = columns;
+        if (projected == null || projected.rowType() != keys.rowType()) {
+            projected = new Batch(keys.rowType());
+            projected.blank();
+        }
+        int[] positions = new int[rows.size()];
+        Positions.ascend(0, positions.length, positions);
+        return projection != null && projection.project(columns, positions, positions.length, projected)
+                ? projected
+                : null;
     }
 
     private void copy(BatchSource from, BatchList into) throws IOException {
