@@ -10,7 +10,7 @@ import java.util.Arrays;
  * <p>Source: normalized keys, in Pedreira and others, "Velox: Meta's Unified Execution Engine", VLDB 2022.
  */
 final class KeyPacking {
-    /** Added to each field of a key that needs a whole word anyway, because moving a field rehashes all keys. */
+    /** Added to a field that overflows if the key needs a whole word anyway, because moving a field rehashes all keys. */
     private static final int SPARE_BITS = 4;
 
     private final long[] bases;
@@ -76,10 +76,11 @@ final class KeyPacking {
      */
     KeyPacking with(Vector[] keys, int rows, boolean keepsAll) {
         KeyPacking tight = with(keys, rows, keepsAll, 0);
-        if (tight.allBits <= Integer.SIZE || tight.allBits + SPARE_BITS * (keys.length + 1) > Long.SIZE) {
+        if (tight.allBits <= Integer.SIZE) {
             return tight;
         }
-        return with(keys, rows, keepsAll, SPARE_BITS);
+        KeyPacking loose = with(keys, rows, keepsAll, SPARE_BITS);
+        return loose.words <= tight.words || tight.words > 1 ? loose : tight;
     }
 
     private KeyPacking with(Vector[] keys, int rows, boolean keepsAll, int spareBits) {
@@ -92,7 +93,9 @@ final class KeyPacking {
                 min = Math.min(min, keys[column].get(row));
                 max = Math.max(max, keys[column].get(row));
             }
-            newBits[column] = Long.SIZE - Long.numberOfLeadingZeros(max - min) + (max == min ? 0 : spareBits);
+            int needed = Long.SIZE - Long.numberOfLeadingZeros(max - min);
+            boolean grows = needed > (keepsAll ? bits[column] : 0);
+            newBits[column] = Math.min(Long.SIZE, needed + (grows ? spareBits : 0));
             newBases[column] = base(min, max, newBits[column], keepsAll && min < bases[column]);
         }
         return new KeyPacking(newBases, newBits);
