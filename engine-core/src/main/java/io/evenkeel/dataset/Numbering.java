@@ -7,6 +7,8 @@ import io.evenkeel.internal.optimizer.Materializations.Countable;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Pair;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -33,7 +35,7 @@ final class Numbering {
         Countable countable = input.session.materializations().forCounting(site, input.node);
         Dataset<T> rows = new Dataset<>(input.session, countable.rows());
         TreeMap<PartitionIndex, Long> counts = new TreeMap<>();
-        rows.session.<T, Long>run(countable.counted(), Actions.countEach(), site, counts::put);
+        rows.session.<T, Long>run(unsorted(rows.session, countable.counted()), Actions.countEach(), site, counts::put);
         long[] expected = counts.values().stream().mapToLong(Long::longValue).toArray();
         long[] first = new long[partitions];
         for (int partition = 1; partition < partitions; partition++) {
@@ -41,6 +43,15 @@ final class Numbering {
         }
         return rows.pipeInOrder(
                 site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", first, 1, expected, pairWithNumber()));
+    }
+
+    /** Returns a plan with the same rows in each partition, without a last step that only sorts them. */
+    private static PlanNode unsorted(EngineSession session, PlanNode rows) {
+        return rows instanceof ReduceNode sort
+                        && sort.operator() instanceof ReduceOperator.Sort
+                        && !session.optimizer().caches().isPersisted(rows)
+                ? new ReduceNode(session.newNode(), sort.callSite(), sort.exchanges(), new ReduceOperator.Rows())
+                : rows;
     }
 
     /** Numbers the rows uniquely, leaving gaps if partitions differ in size. */
