@@ -132,7 +132,8 @@ final class WindowPlan {
         WindowSpec spec = new WindowSpec(
                 order == null ? RowOrder.NONE : new RowOrder(shuffled(0), order.order()),
                 shuffledCalls(),
-                side.rows().determinism() == Determinism.UNORDERED);
+                side.rows().determinism() == Determinism.UNORDERED,
+                null);
         Side input = new Side(side.rows(), side.key(), Projections.inTurn(side.value(), withFields), Optional.empty());
         PlanNode window = Reductions.plan(session, site, new ReduceOperator.Window(spec, false), List.of(input));
         return new PipeNode(

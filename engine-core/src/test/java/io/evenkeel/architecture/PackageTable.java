@@ -64,7 +64,7 @@ final class PackageTable {
         "exec.operator: operator lambda exec.project codegen codec config stats " + BASE,
         "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
         "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
-        "exec.window: shuffle.sketch exec.group exec.exchange exec.aggregate exec.project lambda operator sort spill vector codec "
+        "exec.window: codegen hash memory shuffle.sketch exec.group exec.exchange exec.aggregate exec.project lambda operator sort spill vector codec "
                 + BASE,
         "exec.exchange: lambda exec.project codegen spill hash vector operator exec.operator shuffle.sketch shuffle.read shuffle sort memory codec stats "
                 + BASE,
@@ -106,7 +106,7 @@ final class PackageTable {
         "optimizer: codec format.scan exec.window optimizer.rule lambda plan checkpoint file format.file packing format.compression operator exec.operator exec.aggregate exec.project codegen storage "
                 + BASE,
         // the public API
-        "dataset: exec.project exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
+        "dataset: codegen exec.project exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
                 + " exec.aggregate shuffle codec memory storage config event.log event stats "
                 + BASE,
         "inspect: command dataset format.text format.file " + BASE,

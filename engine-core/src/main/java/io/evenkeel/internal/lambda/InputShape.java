@@ -24,6 +24,11 @@ public interface InputShape extends ClassScopedCache.Key {
         return isBean() && valueType() == type;
     }
 
+    /** Returns whether the values are arrays that no code changes, and have every element that has a {@link #part}. */
+    default boolean isUnchangingArray() {
+        return false;
+    }
+
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);

@@ -300,7 +300,10 @@ final class MethodInterpreter extends Interpreter<Value> {
     @Override
     public Value binaryOperation(AbstractInsnNode next, Value left, Value right) {
         int opcode = next.getOpcode();
-        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+        Value known = opcode == Opcodes.AALOAD ? knownElement(left, next.getPrevious()) : null;
+        if (known != null) {
+            return known;
+        } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
             findings.mayThrow();
             if (!JdkCalls.isLocalContainer(left)) {
                 findings.impure("reads an array that it did not create");
@@ -326,6 +329,20 @@ final class MethodInterpreter extends Interpreter<Value> {
         }
         boolean isBitwise = opcode >= Opcodes.ISHL && opcode <= Opcodes.LXOR;
         return values.compute(isBitwise ? NUMBERS.get((opcode - Opcodes.ISHL) % 2) : int.class, left, right);
+    }
+
+    /** Returns the element of an unchanging input array if an instruction pushes a constant index; otherwise null. */
+    private @Nullable Value knownElement(Value array, AbstractInsnNode index) {
+        if (!(array instanceof Value.Input input)
+                || index.getOpcode() < Opcodes.ICONST_0
+                || index.getOpcode() > Opcodes.ICONST_5) {
+            return null;
+        }
+        InputShape shape = findings.shapeOf(input);
+        String element = PartsRead.element(index.getOpcode() - Opcodes.ICONST_0);
+        return shape != null && shape.isUnchangingArray() && shape.part(element) != null
+                ? findings.typed(input.part(element, Object.class))
+                : null;
     }
 
     private static boolean isEnum(Value value) {

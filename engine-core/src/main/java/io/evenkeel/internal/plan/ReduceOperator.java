@@ -7,10 +7,16 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.TwoStageMerge;
 import io.evenkeel.internal.exec.exchange.Redistribution;
+import io.evenkeel.internal.exec.operator.FilterOperator;
+import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.exec.operator.Operator;
+import io.evenkeel.internal.exec.operator.RandomOperator;
+import io.evenkeel.internal.exec.window.GroupLimit;
 import io.evenkeel.internal.exec.window.GroupSplit;
 import io.evenkeel.internal.exec.window.WindowSpec;
 import java.io.Serializable;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -402,6 +408,19 @@ public sealed interface ReduceOperator extends Serializable {
 
     /** For each pair its key, its value and the results of window functions: {@code Pair(key, Pair(value, results))}. */
     record Window(WindowSpec spec, boolean isPartial) implements ReduceOperator {
+        /** Returns the window with the {@link GroupLimit} of a chain of operators. A sample numbers the rows before any filter. */
+        public Window readBy(List<Operator<?, ?>> readers) {
+            if (readers.size() >= 2
+                    && readers.get(0) instanceof MapOperator<?, ?> select
+                    && readers.get(1) instanceof FilterOperator<?> filter
+                    && readers.stream().noneMatch(RandomOperator.class::isInstance)) {
+                return GroupLimit.of(spec, select.function(), filter.predicate())
+                        .map(limit -> new Window(spec.limitedBy(limit), isPartial))
+                        .orElse(this);
+            }
+            return this;
+        }
+
         @Override
         public ReduceOperator partial() {
             return new Window(spec, true);

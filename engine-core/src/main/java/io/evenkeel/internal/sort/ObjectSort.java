@@ -1,10 +1,7 @@
 package io.evenkeel.internal.sort;
 
 import io.evenkeel.internal.codec.KeyOrder;
-import io.evenkeel.record.Pair;
 import java.util.Comparator;
-import java.util.Objects;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +25,9 @@ public final class ObjectSort {
             pairs = new long[2 * keys.length];
             work = new long[pairs.length];
         }
-        boolean hasPrefixes = order instanceof KeyOrder fields && setPrefixes(keys, fields);
+        boolean hasPrefixes = order instanceof KeyOrder fields && setPrefixes(keys, new KeyPrefixes(fields));
         for (int i = 0; i < keys.length; i++) {
-            pairs[2 * i] = hasPrefixes ? pairs[2 * i] : 0;
+            pairs[2 * i] = hasPrefixes ? pairs[2 * i] ^ Long.MIN_VALUE : 0;
             pairs[2 * i + 1] = i;
         }
         PointerSort.sort(
@@ -42,20 +39,12 @@ public final class ObjectSort {
         return indexes;
     }
 
-    /** Returns false if a first field has no prefix, or they have different classes, whose prefixes cannot be compared. */
-    private boolean setPrefixes(@Nullable Object[] keys, KeyOrder fields) {
-        KeyOrder.Direction direction = fields.fields().get(0);
-        boolean isComposite = fields.fields().size() > 1;
-        long flip = direction.isDescending() ? Long.MAX_VALUE : Long.MIN_VALUE;
-        IntFunction<@Nullable Object> first =
-                i -> isComposite ? ((Pair<?, ?>) Objects.requireNonNull(keys[i])).key() : keys[i];
-        if (ObjectPrefix.commonClass(keys.length, first) == null) {
-            return false;
-        }
-        long ofNull = direction.nullsFirst() ? 0 : -1;
+    /** Returns false if a key has no prefix. */
+    private boolean setPrefixes(@Nullable Object[] keys, KeyPrefixes prefixes) {
         for (int i = 0; i < keys.length; i++) {
-            Object field = first.apply(i);
-            pairs[2 * i] = field == null ? ofNull : ObjectPrefix.of(field) ^ flip;
+            if (!prefixes.store(keys[i], pairs, 2 * i)) {
+                return false;
+            }
         }
         return true;
     }

@@ -128,7 +128,15 @@ final class StepOpener implements Closeable {
         /** How the partition is read; null if as planned. */
         private final @Nullable TaskReadSpec read;
 
+        /** The path that reads this one as one of its parts; null if there is none. */
+        private final @Nullable Path whole;
+
         Path(TaskInput start) {
+            this(start, null);
+        }
+
+        Path(TaskInput start, @Nullable Path whole) {
+            this.whole = whole;
             this.at = start.place();
             this.read = start.read();
         }
@@ -141,7 +149,7 @@ final class StepOpener implements Closeable {
         private Optional<Records<Object>> advance() throws Exception {
             Step step = program.steps().get(at.step());
             List<InputPartition> parts = new ArrayList<>();
-            input().parts(step, taskRead).forEach(part -> parts.add(() -> new Path(part).open()));
+            input().parts(step, taskRead).forEach(part -> parts.add(() -> new Path(part, this).open()));
             if (parts.isEmpty()) {
                 return step.accept(this);
             }
@@ -169,6 +177,26 @@ final class StepOpener implements Closeable {
         @SuppressWarnings("unchecked") // rows have the user's declared types
         private Operator<Object, Object> operator(int step) {
             return (Operator<Object, Object>) ((Step.PipeStep) program.steps().get(step)).operator();
+        }
+
+        /** Returns the operators that read the step that the path has reached, upstream first. */
+        private List<Operator<?, ?>> readers() {
+            List<Operator<?, ?>> readers = new ArrayList<>();
+            for (Path path = this; path != null; path = path.whole) {
+                for (int next = path.pipes.size() - 1; next >= 0; next--) {
+                    readers.add(operator(path.pipes.get(next).step()));
+                }
+            }
+            return readers;
+        }
+
+        /** Gives a window the limit that its readers imply, unless the task has only a range of a key's rows. */
+        private ReduceOperator limited(ReduceOperator operator) {
+            return operator instanceof ReduceOperator.Window window
+                            && input().redirect() == null
+                            && services.columnRules().eliminatesCalls()
+                    ? window.readBy(readers())
+                    : operator;
         }
 
         @Override
@@ -225,14 +253,18 @@ final class StepOpener implements Closeable {
                     : step.reads(at.partition());
             List<InputPartition> parts = new ArrayList<>();
             places.forEach(place -> parts.add(partAt(place)));
-            Records<Object> rows = MergeOpener.open(step.operator(), parts, task, services, spills);
+            MergeOperator operator = step.operator() instanceof MergeOperator.ReduceInPlace reduce
+                    ? new MergeOperator.ReduceInPlace(
+                            limited(reduce.operator()), reduce.sides(), reduce.combinesOnMapSide())
+                    : step.operator();
+            Records<Object> rows = MergeOpener.open(operator, parts, task, services, spills);
             return Optional.of(
                     step.operator() instanceof MergeOperator.ReduceInPlace ? lastRow.watchIntermediate(rows) : rows);
         }
 
         @Override
         public Optional<Records<Object>> reduce(Step.ReduceStep step) throws Exception {
-            Records<Object> rows = reduces.open(step.operator(), step, input());
+            Records<Object> rows = reduces.open(limited(step.operator()), step, input());
             return Optional.of(step.operator().isPartial() ? lastRow.watchPartial(rows) : lastRow.watch(rows));
         }
     }

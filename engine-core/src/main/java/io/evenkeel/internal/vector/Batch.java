@@ -264,7 +264,7 @@ public final class Batch {
 
     /** Writes id 0. A codec that accepts null needs no null flag before its column. */
     @SuppressWarnings("NullAway") // such a codec writes null
-    private static void writeNull(Codec<Object> codec, ByteWriter out) {
+    static void writeNull(Codec<Object> codec, ByteWriter out) {
         if (codec.accepts(null)) {
             codec.write(null, out);
         }

@@ -13,10 +13,14 @@ public final class KeyGroups implements Closeable {
     private final Grouping grouping;
     private final GroupCursor groups;
 
-    /** Reads and closes {@code pairs}, which are the batches of an input in any order. */
-    public KeyGroups(ReduceInputs inputs, int input, BatchSource pairs) throws IOException {
+    /**
+     * Reads and closes {@code pairs}, which are rows of an input in any order.
+     *
+     * @param bytes a lower estimate of their size
+     */
+    public KeyGroups(ReduceInputs inputs, int input, BatchSource pairs, long bytes) throws IOException {
         GroupSchema schema = GroupSchema.of(List.of(inputs.pairType(input)));
-        this.grouping = new Grouping(inputs.spills(), schema, inputs.heldBytes(), inputs.bytes(input));
+        this.grouping = new Grouping(inputs.spills(), schema, inputs.heldBytes(), bytes);
         try (pairs) {
             grouping.addAll(0, pairs);
             this.groups = grouping.finish();

@@ -1,18 +1,18 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.EncodingHasher;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * arbitrary one. Confined to the task's thread.
  */
 final class ContentOrder {
-    private final ByteWriter encoded = new ByteWriter(0);
+    private final EncodingHasher hasher = new EncodingHasher();
 
     /** Null if the encodings of the values suffice. */
     private final @Nullable ContentHash decoded;
@@ -35,28 +35,57 @@ final class ContentOrder {
                 ContentHash.isEncodedByContent(pairType.parts().get(1)) ? null : new ContentHash(context.codecs());
     }
 
-    /** Returns the position of a value in the order. */
-    long of(Batch values, int row) {
-        if (decoded != null) {
-            return decoded.of(values.value(row));
+    /** Returns the position of each value in the order. The array is valid until the next call. */
+    long[] of(Batch values) {
+        ContentHash objects = decoded;
+        return objects == null
+                ? hasher.of(values)
+                : IntStream.range(0, values.size())
+                        .mapToLong(row -> objects.of(values.value(row)))
+                        .toArray();
+    }
+
+    /** Returns the same pairs, which join the task's checksum as they pass: if a recomputed row differs, peers trade their numbers. */
+    BatchSource addingToChecksum(BatchSource pairs) {
+        return new BatchSource() {
+            @Override
+            public @Nullable Batch next() throws IOException {
+                Batch batch = pairs.next();
+                if (batch != null) {
+                    addToChecksum(of(batch.values()), batch.size());
+                }
+                return batch;
+            }
+
+            @Override
+            public void recycle() {
+                pairs.recycle();
+            }
+
+            @Override
+            public void close() throws IOException {
+                pairs.close();
+            }
+        };
+    }
+
+    private void addToChecksum(long[] positions, int count) {
+        for (int row = 0; row < count; row++) {
+            checksum.addRouted(0, positions[row]);
         }
-        encoded.reset();
-        values.write(row, encoded);
-        return StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
     }
 
     /** Reads and closes the pairs, and returns them in the order. The caller closes the result. */
-    BatchSource sort(BatchSource pairs, SpillContext spills) throws IOException {
+    BatchSource sort(BatchSource pairs, SpillContext spills, boolean addsToChecksum) throws IOException {
         Sorter sorter = new Sorter(spills, SortOrder.natural(RowType.LONG, false), pairType);
         try (pairs) {
             Batch hashes = new Batch(RowType.LONG);
             for (Batch batch = pairs.next(); batch != null; batch = pairs.next()) {
-                Batch values = batch.values();
-                long[] words = hashes.column(0).open(batch.size());
-                for (int row = 0; row < batch.size(); row++) {
-                    words[row] = of(values, row);
-                    checksum.addRouted(0, words[row]); // if a recomputed row differs, peers trade their numbers
+                long[] positions = of(batch.values());
+                if (addsToChecksum) {
+                    addToChecksum(positions, batch.size());
                 }
+                System.arraycopy(positions, 0, hashes.column(0).open(batch.size()), 0, batch.size());
                 hashes.size(batch.size());
                 sorter.add(hashes, batch);
             }

@@ -137,7 +137,7 @@ public record GroupSplit(
             KeyLanes keyLanes = new KeyLanes(part, inputs);
             output.beginWith(inputs.pairType(0));
             RowSorter sorter = new RowSorter(inputs, 0, order);
-            try (KeyGroups groups = new KeyGroups(inputs, 0, inputs.batches(0))) {
+            try (KeyGroups groups = new KeyGroups(inputs, 0, inputs.batches(0), inputs.bytes(0))) {
                 while (groups.next()) {
                     Object key = groups.key();
                     int lane = keyLanes.of(key);

@@ -78,6 +78,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         private Batch values;
         private long[] hashes = {};
         private @Nullable IntFunction<@Nullable Object> rows;
+        private long @Nullable [] places;
         private long firstPosition;
 
         Scan(ReduceInputs all, HotPart part) {
@@ -101,6 +102,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
                 values = next.values();
                 hashes = hasher.of(next.keys());
                 rows = null;
+                places = null;
             }
             return next != null;
         }
@@ -116,7 +118,8 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             if (peers == Peers.BY_ARRIVAL) {
                 return firstPosition + row;
             }
-            long place = content.of(values, row);
+            places = places == null ? content.of(values) : places;
+            long place = places[row];
             checksum.addRouted(hashes[row], place);
             return place;
         }

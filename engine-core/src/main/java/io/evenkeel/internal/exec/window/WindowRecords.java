@@ -37,27 +37,34 @@ public final class WindowRecords implements Records<Object> {
     private long end;
 
     /** Reads the first input. */
-    WindowRecords(ReduceInputs inputs, WindowSpec spec, Partitions partitions) throws IOException {
+    WindowRecords(ReduceInputs inputs, WindowSpec spec, Partitions partitions) throws Exception {
         this.spec = spec;
         this.partitions = partitions;
         this.sorter = new RowSorter(inputs, 0, spec.order());
         this.evaluators = new Evaluator[spec.calls().size()];
-        this.groups = group(inputs, 0, spec, inputs.batches(0));
+        this.groups = group(inputs, spec, inputs.batches(0));
     }
 
     /** Computes a window over an input that has all rows of its keys. The caller closes the result. */
-    public static Records<Object> open(ReduceInputs inputs, WindowSpec spec) throws IOException {
+    public static Records<Object> open(ReduceInputs inputs, WindowSpec spec) throws Exception {
         return new WindowRecords(inputs, spec, (key, rows) -> new WindowPartition(spec.order(), rows));
     }
 
-    /** Reads and closes the pairs of an input, and returns their groups with peers in their final order. */
-    static KeyGroups group(ReduceInputs inputs, int input, WindowSpec spec, BatchSource pairs) throws IOException {
-        return new KeyGroups(
-                inputs,
-                input,
-                spec.ordersPeersByContent()
-                        ? new ContentOrder(inputs.pairType(input), inputs.context()).sort(pairs, inputs.spills())
-                        : pairs);
+    /** Reads and closes the pairs of the first input, and returns their groups with peers in their final order. */
+    static KeyGroups group(ReduceInputs inputs, WindowSpec spec, BatchSource pairs) throws Exception {
+        ContentOrder content =
+                spec.ordersPeersByContent() ? new ContentOrder(inputs.pairType(0), inputs.context()) : null;
+        GroupLimit limit = spec.limit();
+        BatchSource rows = pairs;
+        if (limit != null) {
+            // Which rows are dropped depends on memory, so the checksum comes first.
+            rows = LimitedGroups.of(
+                    inputs, spec.order(), limit, content == null ? rows : content.addingToChecksum(rows));
+        }
+        if (content != null) {
+            rows = content.sort(rows, inputs.spills(), limit == null);
+        }
+        return new KeyGroups(inputs, 0, rows, limit == null ? inputs.bytes(0) : 0);
     }
 
     @Override

@@ -7,16 +7,27 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions that are computed in one pass over each partition of a window. Immutable.
  *
  * @param isInputUnordered whether the rows may arrive in another order when their input is recomputed
+ * @param limit null unless a task has found one among the operators that follow
  */
-public record WindowSpec(RowOrder order, List<WindowCall> calls, boolean isInputUnordered) implements Serializable {
+public record WindowSpec(
+        RowOrder order,
+        List<WindowCall> calls,
+        boolean isInputUnordered,
+        @Nullable GroupLimit limit) implements Serializable {
     /** Copies the calls. */
     public WindowSpec {
         calls = List.copyOf(calls);
+    }
+
+    /** Returns the same window with a limit. */
+    public WindowSpec limitedBy(GroupLimit found) {
+        return new WindowSpec(order, calls, isInputUnordered, found);
     }
 
     /** Returns whether peers must be ordered by their content, so that a retried task returns the same rows. */

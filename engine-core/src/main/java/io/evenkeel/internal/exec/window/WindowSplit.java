@@ -110,7 +110,7 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
 
     private SortedRows load(ReduceInputs all, int range, @Nullable Object key) throws Exception {
         ReduceInputs inputs = all.only(FIRST_RANGE_INPUT + range);
-        try (KeyGroups groups = WindowRecords.group(inputs, 0, spec, inputs.batches(0))) {
+        try (KeyGroups groups = WindowRecords.group(inputs, spec, inputs.batches(0))) {
             while (groups.next()) {
                 if (StructuralEquality.equals(key, groups.key())) {
                     return new RowSorter(inputs, 0, spec.order()).sort(groups.values());
@@ -132,7 +132,7 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
             GroupHasher hasher = KeyLanes.hasher(part, inputs);
             HashExtent pairs = new HashExtent(inputs.batches(0), hasher);
             RowSorter sorter = new RowSorter(inputs, 0, spec.order());
-            try (KeyGroups groups = WindowRecords.group(inputs, 0, spec, pairs)) {
+            try (KeyGroups groups = WindowRecords.group(inputs, spec, pairs)) {
                 while (groups.next()) {
                     long hash = hasher.ofKey(groups.key());
                     if (hash == pairs.min || hash == pairs.max) {
