@@ -83,15 +83,20 @@ final class RowConversions {
     }
 
     /** @param layout null if the schema was declared: named parts are then matched by name, and others by position */
-    private record ToRow(Schema schema, @Nullable TableLayout layout)
+    private record ToRow(Schema schema, @Nullable TableLayout layout, RecordValues records)
             implements SerializableFunction<Object, Row>, RowProducer, Reflective {
+        ToRow(Schema schema, @Nullable TableLayout layout) {
+            this(schema, layout, new RecordValues(schema));
+        }
 
         @Override
         public Row apply(@Nullable Object value) {
             if (value instanceof Row row && row.schema().equals(schema)) {
                 return row;
             }
-            return Row.of(schema, values(value).toArray());
+            @Nullable
+            Object[] inOrder = layout == null || layout instanceof TableLayout.Named ? records.of(value) : null;
+            return Row.of(schema, inOrder != null ? inOrder : values(value).toArray());
         }
 
         private List<?> values(@Nullable Object value) {

@@ -182,7 +182,12 @@ public final class Property {
 
     /** Returns its value in a row as an argument of {@link Row#of}, which may be a {@link DeclaredValue}. */
     public @Nullable Object getForColumn(Object row) {
-        Object value = get(row);
+        return forColumn(getDeclared(row));
+    }
+
+    /** Works like {@link #getForColumn} on a result of {@link #getDeclared}. */
+    public @Nullable Object forColumn(@Nullable Object declared) {
+        Object value = mapping.toStored(declared);
         return value == null || nestedClasses == null ? value : new DeclaredValue(this, value);
     }
 
