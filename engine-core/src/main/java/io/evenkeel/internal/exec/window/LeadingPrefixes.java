@@ -10,6 +10,8 @@ final class LeadingPrefixes {
     /** For each group its prefixes in ascending order, padded with the largest long. */
     private long[] prefixes = {};
 
+    private long excluded;
+
     /** @param isDense whether equal prefixes count once */
     LeadingPrefixes(int ranks, boolean isDense) {
         this.ranks = ranks;
@@ -31,13 +33,23 @@ final class LeadingPrefixes {
         Arrays.fill(prefixes, length, prefixes.length, Long.MAX_VALUE);
     }
 
+    void clear() {
+        prefixes = new long[0];
+    }
+
     /** Returns whether a group has n prefixes below this one. Once true, that stays so. */
     boolean excludes(int group, long prefix) {
         return prefix > prefixes[(group + 1) * ranks - 1];
     }
 
+    /** Returns about how many of the added prefixes are excluded. */
+    long excluded() {
+        return excluded;
+    }
+
     void add(int group, long prefix) {
         int last = (group + 1) * ranks - 1;
+        excluded += prefixes[last] != Long.MAX_VALUE && prefixes[last] != prefix ? 1 : 0;
         if (prefix < prefixes[last]) {
             int found = Arrays.binarySearch(prefixes, group * ranks, last, prefix);
             if (found < 0 || !isDense) {

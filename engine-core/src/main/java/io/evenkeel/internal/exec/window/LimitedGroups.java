@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A row is dropped if enough rows of its key have a smaller prefix of the first sort field. So all rows within the limit remain,
  * with all their peers, and the filter still rejects whichever others do. The rows are tested on arrival, and once more from a
  * spillable list when all prefixes are known, since the best rows may come last. Keys that find no memory keep all their rows.
+ * If hardly any rows are dropped, as when most keys are unique, the rest of the input passes untested.
  *
  * <p>Confined to the task's thread.
  */
@@ -37,6 +38,13 @@ final class LimitedGroups implements BatchSource {
 
     private static final RowType LABEL = RowType.pair(RowType.LONG, RowType.LONG);
 
+    /** The effect is judged after this many rows per rank, for up to {@link #JUDGED_RANKS} ranks. */
+    private static final long JUDGED_ROWS = 1 << 16;
+
+    private static final int JUDGED_RANKS = 16;
+    private static final double MIN_DROPPED_SHARE = 0.1;
+
+    private final BatchSource input;
     private final GroupLimit limit;
     private final RowOrder order;
     private final KeyPrefixes prefixes;
@@ -53,6 +61,9 @@ final class LimitedGroups implements BatchSource {
     private final int[] groups = new int[Batch.MAX_ROWS];
     private final int[] positions = new int[Batch.MAX_ROWS];
     private boolean isFull;
+    private boolean hasMoreInput = true;
+
+    /** Null once the candidates have been returned. */
     private @Nullable BatchSource secondPass;
 
     /** The form of the last rows, whether such rows may be dropped, and the columns of their sort keys. */
@@ -61,7 +72,8 @@ final class LimitedGroups implements BatchSource {
     private boolean allowsDropping;
     private @Nullable BitSet keyColumns;
 
-    private LimitedGroups(ReduceInputs inputs, RowOrder order, GroupLimit limit) {
+    private LimitedGroups(ReduceInputs inputs, RowOrder order, GroupLimit limit, BatchSource input) {
+        this.input = input;
         RowType pairType = inputs.pairType(0);
         this.limit = limit;
         this.order = order;
@@ -74,21 +86,34 @@ final class LimitedGroups implements BatchSource {
         this.candidates = new BatchList(inputs.spills(), picked.rowType());
     }
 
-    /** Reads and closes the pairs of the first input, and returns those that remain. The caller closes the result. */
+    /** Takes over the pairs of the first input, and returns those that remain. The caller closes the result. */
     static BatchSource of(ReduceInputs inputs, RowOrder order, GroupLimit limit, BatchSource pairs) throws Exception {
-        LimitedGroups limited = new LimitedGroups(inputs, order, limit);
-        try (pairs) {
-            GroupByHash keys = GroupByHash.of(inputs.keyType());
-            for (Batch batch = pairs.next(); batch != null; batch = pairs.next()) {
-                limited.add(batch, keys);
-                pairs.recycle();
-            }
-            limited.memory.shrinkTo(limited.leading.bytes(limited.leading.capacity()));
+        LimitedGroups limited = new LimitedGroups(inputs, order, limit, pairs);
+        try {
+            limited.firstPass(GroupByHash.of(inputs.keyType()));
             return limited;
         } catch (Throwable e) {
             Closing.after(e, limited);
             throw e;
         }
+    }
+
+    private void firstPass(GroupByHash keys) throws Exception {
+        long judgedRows = JUDGED_ROWS * Math.min(limit.ranks(), JUDGED_RANKS);
+        long rows = 0;
+        while (rows < judgedRows || leading.excluded() >= MIN_DROPPED_SHARE * rows) {
+            Batch pairs = input.next();
+            if (pairs == null) {
+                hasMoreInput = false;
+                input.close();
+                break;
+            }
+            rows += pairs.size();
+            add(pairs, keys);
+            input.recycle();
+        }
+        memory.shrinkTo(leading.bytes(leading.capacity()));
+        secondPass = candidates.read();
     }
 
     private void add(Batch pairs, GroupByHash keys) throws Exception {
@@ -158,9 +183,9 @@ final class LimitedGroups implements BatchSource {
             int group = (int) groupOf[row];
             if (group == EXEMPT || !leading.excludes(group, prefixOf[row])) {
                 positions[count++] = row;
-                if (areNew && group != EXEMPT) {
-                    leading.add(group, prefixOf[row]);
-                }
+            }
+            if (areNew && group != EXEMPT) {
+                leading.add(group, prefixOf[row]);
             }
         }
         return count;
@@ -168,21 +193,39 @@ final class LimitedGroups implements BatchSource {
 
     @Override
     public @Nullable Batch next() throws IOException {
-        BatchSource source = secondPass == null ? candidates.read() : secondPass;
-        secondPass = source;
-        for (Batch batch = source.next(); batch != null; batch = source.next()) {
+        while (secondPass != null) {
+            Batch batch = secondPass.next();
+            if (batch == null) {
+                release();
+                break;
+            }
             int count = select(batch, false);
             if (count > 0) {
                 picked.pick(batch, positions, 0, count);
                 return picked.values();
             }
         }
-        return null;
+        return hasMoreInput ? input.next() : null;
+    }
+
+    @Override
+    public void recycle() {
+        if (secondPass == null && hasMoreInput) {
+            input.recycle();
+        }
+    }
+
+    private void release() throws IOException {
+        secondPass = null;
+        leading.clear();
+        memory.close();
+        candidates.close();
     }
 
     @Override
     public void close() throws IOException {
-        memory.close();
-        candidates.close();
+        try (input) {
+            release();
+        }
     }
 }

@@ -186,6 +186,21 @@ final class TopPerGroupTest {
     }
 
     @Test
+    void theRowsAfterManyUniqueKeysPassUntested() throws Exception {
+        List<Item> items = new ArrayList<>(ascendingItems().subList(0, 100));
+        IntStream.range(2_000, 74_000).forEach(id -> items.add(new Item(id, "k" + id, BigDecimal.ONE, null)));
+        items.addAll(ascendingItems().subList(100, 2_000));
+        SerializablePredicate<Ranked> first = row -> row.number() == 1;
+        COMPARISONS.set(0);
+        assertThat(byId(ranked(session.of(items))
+                        .withPartitions(1)
+                        .filter(first)
+                        .collect()))
+                .isEqualTo(expected(items, first));
+        assertThat(COMPARISONS.get()).isGreaterThan(2_000);
+    }
+
+    @Test
     void peersOfAnUnorderedInputGetTheSameNumbersAsWithoutTheFilter() {
         Dataset<Ranked> all = ranked(session.of(ascendingItems()).distinct());
         assertThat(byId(all.filter(row -> row.number() <= 3).collect()))
