@@ -263,8 +263,8 @@ final class Calls {
             return ofOptional != null ? ofOptional : jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
             return RowCalls.call(target, arguments, findings, values);
-        } else if (EngineFunctions.isDeepCopy(target)) {
-            return findings.unknown("copies a mutable value", arguments, target.getReturnType());
+        } else if (EngineFunctions.walksObjects(target)) {
+            return findings.unknown("copies or hashes a mutable value", arguments, target.getReturnType());
         } else if (Modifier.isSynchronized(target.getModifiers())) {
             findings.impure("takes a lock");
         }

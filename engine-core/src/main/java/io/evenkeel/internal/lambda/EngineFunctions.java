@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.Value.Computed;
@@ -73,8 +74,9 @@ final class EngineFunctions {
         return Optional.empty();
     }
 
-    /** Returns whether a method makes a deep copy. That reads everything, and following its recursion would use up the budget. */
-    static boolean isDeepCopy(Method method) {
-        return method.getDeclaringClass() == ValueCopier.class && !Modifier.isStatic(method.getModifiers());
+    /** Returns whether a method copies or hashes an object graph. That reads everything, and following it would use up the budget. */
+    static boolean walksObjects(Method method) {
+        Class<?> owner = method.getDeclaringClass();
+        return (owner == ValueCopier.class || owner == ContentHash.class) && !Modifier.isStatic(method.getModifiers());
     }
 }

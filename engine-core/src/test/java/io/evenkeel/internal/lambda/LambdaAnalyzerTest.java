@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codec.ContentHash;
+import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.time.DayOfWeek;
@@ -262,5 +264,12 @@ class LambdaAnalyzerTest {
             read = FunctionReads.of(either).read(read);
         }
         assertThat(read.isLargerThan(1_000)).isFalse();
+    }
+
+    @Test
+    void theContentHashIsNotFollowed() {
+        ContentHash hash = new ContentHash(new RecordedTask(0, 0).codecs());
+        SerializableFunction<Object, Long> hashing = hash::of;
+        assertThat(LambdaAnalyzer.whyOpaque(hashing, null)).contains("copies or hashes a mutable value");
     }
 }
