@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,13 @@ public abstract class LogicalType {
 
     private final Class<?> type;
     private final List<Class<?>> words;
+    private final int wordBytes;
     private final KeyShape shape;
 
     LogicalType(Class<?> type, Class<?>... words) {
         this.type = type;
         this.words = List.of(words);
+        this.wordBytes = Arrays.stream(words).mapToInt(Primitives::width).sum();
         this.shape = KeyShape.of(type);
     }
 
@@ -92,6 +95,6 @@ public abstract class LogicalType {
 
     /** Returns the usual length of a value's encoding. */
     public int encodedLength() {
-        return words.stream().mapToInt(Primitives::width).sum();
+        return wordBytes;
     }
 }

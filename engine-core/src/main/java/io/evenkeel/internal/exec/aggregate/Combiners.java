@@ -40,6 +40,8 @@ public final class Combiners {
     public static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
         if (combiner instanceof MergingCombiner) {
             return combiner;
+        } else if (combiner instanceof ObjectCombiner<?, ?> own && own.merge() instanceof Extremum extremum) {
+            return extremum.combiner();
         } else if ((Combiner<?, ?>) combiner instanceof LongCombiner<?> longs) {
             LongCombiner.Kind kind = longs.kind() == LongCombiner.Kind.COUNT ? LongCombiner.Kind.SUM : longs.kind();
             return untyped(new LongCombiner<Long>(kind));
