@@ -72,6 +72,12 @@ final class ChainedSpillsTest {
         SORT(rows -> rows.orderBy(descending(Item::name))),
         WINDOW(rows ->
                 rows.window(row -> row.id() % 2, ascending(Item::day)).select(rowNumber(), (row, number) -> row)),
+        TOP_PER_GROUP(rows -> rows.map(row -> new Item(row.id(), null, null, null))
+                .union(rows)
+                .window(Item::id, descending(Item::day))
+                .select(rowNumber(), Pair::of)
+                .filter(row -> row.right() == 1)
+                .map(Pair::left)),
         JOIN(rows -> rows.join(
                 rows,
                 Item::id,
@@ -143,7 +149,7 @@ final class ChainedSpillsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SMALL_STATES", "DISTINCT_COUNT", "SORT", "WINDOW"})
+    @EnumSource(names = {"SMALL_STATES", "DISTINCT_COUNT", "SORT", "WINDOW", "TOP_PER_GROUP"})
     void aSpillLeavesTheLastBatchValid(Operation first) {
         assertChainsReturnTheirInput(first, List.of(Operation.SMALL_STATES, Operation.SORT));
     }
