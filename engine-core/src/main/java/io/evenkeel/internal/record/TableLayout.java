@@ -8,6 +8,7 @@ import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,11 @@ public sealed interface TableLayout extends Serializable {
 
         @Override
         public void addValues(@Nullable Object row, List<@Nullable Object> into) {
+            if (row instanceof Record
+                    && !(row instanceof Map<?, ?> || row instanceof List<?>)
+                    && addInOrder(row, into)) {
+                return;
+            }
             Map<String, @Nullable Object> parts =
                     row == null ? new LinkedHashMap<>() : parts(row).orElseThrow(() -> misfit(row, "has no columns"));
             types.keySet().forEach(name -> into.add(parts.remove(name)));
@@ -196,6 +202,22 @@ public sealed interface TableLayout extends Serializable {
                         "has the column '" + parts.keySet().iterator().next() + "', which is not among "
                                 + RecordColumns.shown(List.copyOf(types.keySet())));
             }
+        }
+
+        /** Adds the properties of a record without looking them up. Returns false unless they are the columns, in order. */
+        private boolean addInOrder(Object row, List<@Nullable Object> into) {
+            List<Property> properties = RowClass.of(row.getClass()).properties();
+            Iterator<String> names = types.keySet().iterator();
+            for (Property property : properties) {
+                if (!names.hasNext() || !names.next().equals(property.column())) {
+                    return false;
+                }
+            }
+            if (names.hasNext()) {
+                return false;
+            }
+            properties.forEach(property -> into.add(property.getForColumn(row)));
+            return true;
         }
     }
 }
