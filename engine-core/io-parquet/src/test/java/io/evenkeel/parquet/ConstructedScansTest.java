@@ -181,7 +181,7 @@ final class ConstructedScansTest {
                         ? session.csv(path()).minPartitions(1).skipBadRows().records(type)
                         : session.json(path()).minPartitions(1).skipBadRows().records(type);
 
-                assertThat(rows.map(row -> row.toString().replaceAll(".*currency=(\\d+)x{1000}\\W.*", "$1"))
+                assertThat(rows.map(row -> row.toString().replaceAll(".*?currency=(\\d+)x{1000}\\W.*", "$1"))
                                 .collect())
                         .isEqualTo(LongStream.concat(LongStream.range(0, 1_000), LongStream.range(13_000, 14_000))
                                 .mapToObj(Long::toString)

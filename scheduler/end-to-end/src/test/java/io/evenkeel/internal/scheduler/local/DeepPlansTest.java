@@ -97,13 +97,15 @@ class DeepPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void unionsAndOtherOperatorsInTurn() {
+        int depth = Scale.of(300, 1000);
         Dataset<Long> rows = session.of(List.of(0L));
-        for (long i = 1; i < 1000; i++) {
+        for (long i = 1; i < depth; i++) {
             rows = rows.union(session.of(List.of(i))).coalesce(2).map(row -> row + 1);
         }
         // row i went through the maps from the i-th on
-        assertThat(rows.collect()).hasSize(1000).containsOnly(999L, 1000L);
+        assertThat(rows.collect()).hasSize(depth).containsOnly(depth - 1L, (long) depth);
     }
 
     @Test
