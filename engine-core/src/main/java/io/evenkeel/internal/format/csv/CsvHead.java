@@ -61,6 +61,20 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         int count() {
             return fields.size();
         }
+
+        /** Returns the row without the field that a separator at its end adds. */
+        Row withoutEmptyEnd() {
+            return fields.get(count() - 1).isEmpty()
+                    ? new Row(
+                            line,
+                            fields.subList(0, count() - 1),
+                            quoted,
+                            hasBlanks,
+                            lacksBlanks,
+                            isWrong,
+                            repeatsHeader)
+                    : this;
+        }
     }
 
     /** Returns the head of a file, extended if its lines are so long that the first bytes have too few of them. */

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.text.DetectedText;
+import io.evenkeel.internal.record.RecordColumns;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -83,6 +84,7 @@ final class DialectDetector {
         titles = Math.max(titles, comments);
         if (said.hasHeader() && said.linesAbove().isEmpty()) {
             MissingHeader.refuse(rows, said.wantedColumns(), file.file().columns(), text.name());
+            refuseMissedTitle(text, dialect, rows, said.separator().isEmpty() && named.isEmpty());
         }
         List<CsvHead.Row> table =
                 rows.stream().filter(row -> !row.repeatsHeader()).toList();
@@ -101,6 +103,22 @@ final class DialectDetector {
                 && dialect.marks().separator() == SeparatorDetector.USUAL
                 && !values.suggestsComma();
         return new Found(dialect.withValues(values, endsWithSeparator), why, isUsual);
+    }
+
+    /** Rejects a first row that is probably a title above an irregular table, unless the program asks for one of its names. */
+    private static void refuseMissedTitle(
+            CsvHead text, CsvDialect dialect, List<CsvHead.Row> rows, boolean detectsSeparator) {
+        List<String> wanted =
+                text.options().wantedColumns().stream().map(RecordColumns::key).toList();
+        if (rows.isEmpty()
+                || rows.get(0).fields().stream().map(RecordColumns::key).anyMatch(wanted::contains)) {
+            return;
+        }
+        if (rows.get(0).count() == 1 && detectsSeparator) {
+            SeparatorDetector.refuseHiddenTable(text, dialect);
+        } else if (TrailingSeparators.inAll(rows)) {
+            TitleDetector.refuseShortTitle(rows, text.name());
+        }
     }
 
     private static void requireDistinctComment(CsvHead text, CsvMarks marks) {

@@ -49,10 +49,12 @@ final class SeparatorDetector {
                 continue;
             }
             int first = rows.get(0).count();
-            int fitting =
-                    (int) rows.stream().filter(row -> row.count() == first).count();
+            boolean followsProse = best != null && head.isProse(best.separator());
+            int fitting = followsProse && dialect.hasHeader() && TrailingSeparators.inAll(rows)
+                    ? rows.size()
+                    : (int) rows.stream().filter(row -> row.count() == first).count();
             Candidate candidate = new Candidate(separator, fitting, rows.size());
-            boolean isBetter = best != null && candidate.share() == best.share() && head.isProse(best.separator());
+            boolean isBetter = best != null && candidate.share() == best.share() && followsProse;
             if (best == null || isBetter || candidate.share() > best.share()) {
                 other = null;
                 best = candidate;
@@ -75,6 +77,23 @@ final class SeparatorDetector {
                             + " separator(…), or on the command line with --separator");
         }
         return new Found(best.separator(), "in " + best.fitting() + " of the first " + best.rows() + " rows");
+    }
+
+    /** Rejects a file that would be read as one column, although a table with another separator follows its title. */
+    static void refuseHiddenTable(CsvHead head, CsvDialect dialect) {
+        for (char separator : KNOWN) {
+            List<CsvHead.Row> rows = head.rows(dialect.withMarks(dialect.marks().withSeparator(separator)));
+            CsvHead.Row header = separator == USUAL
+                    ? null
+                    : TitleDetector.irregularHeader(rows).orElse(null);
+            if (header != null) {
+                throw TitleDetector.refused(
+                        head.name() + ": line " + header.line()
+                                + " looks like the header of a table with the separator "
+                                + DialectDetector.shown(separator) + ". If it is, ",
+                        header);
+            }
+        }
     }
 
     /** Returns the separator of the rows below a title row without separators, if they start with a header. */

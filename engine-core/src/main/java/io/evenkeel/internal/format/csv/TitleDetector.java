@@ -2,8 +2,10 @@ package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -67,7 +69,7 @@ final class TitleDetector {
         }
     }
 
-    private static EngineException refused(String problem, CsvHead.Row header) {
+    static EngineException refused(String problem, CsvHead.Row header) {
         long skipped = header.line() - 1;
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
@@ -118,6 +120,37 @@ final class TitleDetector {
             }
         }
         return 0;
+    }
+
+    /** Returns the header below rows of one field, also if the rows of its table end with a separator or the header is repeated. */
+    static Optional<CsvHead.Row> irregularHeader(List<CsvHead.Row> rows) {
+        int header = firstFull(rows);
+        return header > 0 && rows.get(0).count() == 1 && areNames(regular(rows, header), 0)
+                ? Optional.of(rows.get(header))
+                : Optional.empty();
+    }
+
+    /** Rejects a first row with a number or a gap above a row of names. All later rows end with a separator that it lacks. */
+    static void refuseShortTitle(List<CsvHead.Row> rows, String file) {
+        if (rows.get(0).fields().stream().skip(1).allMatch(name -> name.isBlank() || isNumber(name))
+                && rows.get(0).count() > 1
+                && areNames(regular(rows, 1), 0)) {
+            throw refused(
+                    file + ": line " + rows.get(0).line()
+                            + " looks like a title, not like column names. If it is one, ",
+                    rows.get(1));
+        }
+    }
+
+    /** Returns the rows from a header on, without its copies and without an empty last field; only the header unless most are as wide. */
+    private static List<CsvHead.Row> regular(List<CsvHead.Row> rows, int header) {
+        List<CsvHead.Row> table = new ArrayList<>();
+        for (CsvHead.Row row : rows.subList(header, rows.size())) {
+            if (table.isEmpty() || !row.fields().equals(rows.get(header).fields())) {
+                table.add(row.withoutEmptyEnd());
+            }
+        }
+        return 2 * having(table.get(0).count(), table) > rows.size() ? table : table.subList(0, 1);
     }
 
     /** Returns whether rows of one field are followed by a row of names, with values below, which is unambiguous. */

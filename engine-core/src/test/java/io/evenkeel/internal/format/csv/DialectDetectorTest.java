@@ -46,6 +46,29 @@ class DialectDetectorTest {
     }
 
     @Test
+    void aCommaInANameDoesNotSeparateRowsThatEndWithASemicolon() throws Exception {
+        assertThat(read("name;price, EUR\npen;1,5;\nink;2,5;\n"))
+                .map(row -> row.subList(0, 2))
+                .containsExactly(List.of("pen", "1,5"), List.of("ink", "2,5"));
+    }
+
+    @Test
+    void aTitleAboveAnIrregularTableIsNoHeader() throws Exception {
+        for (String text : List.of(
+                "Prices\nname;price;\npen;1;\nink;2;\n",
+                "Prices\nname;price\npen;1;\nink;2;\n",
+                "Prices;2026\nname;price;\npen;1;\nink;2;\n")) {
+            assertThatThrownBy(() -> read(text)).as(text).hasMessageContaining("use skipLines(1)");
+            assertThat(read(text, StandardCharsets.UTF_8, CsvRows.options().withLinesAbove(1)))
+                    .map(row -> row.subList(0, 2))
+                    .containsExactly(List.of("pen", "1"), List.of("ink", "2"));
+        }
+        assertThatThrownBy(() -> read("Prices\nname|price\npen|1\nname|price\nink|2\n"))
+                .hasMessageContaining("use skipLines(1)");
+        assertThat(read("note\nsee;above\nroom;12\nfine\nok\nlate\n")).hasSize(5);
+    }
+
+    @Test
     void aFirstLineMayNameTheSeparator() throws Exception {
         assertThat(read("sep=;\r\na;b\r\n1,2;3\r\n")).containsExactly(List.of("1,2", "3"));
         assertThat(read("\"sep=|\"\na|b\n1|2\n")).containsExactly(List.of("1", "2"));
