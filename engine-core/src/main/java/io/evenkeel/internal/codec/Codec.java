@@ -101,4 +101,12 @@ public interface Codec<T> {
     default long orderPrefix(byte[] encoded, int offset, int skipped) {
         return skipped == 0 ? orderPrefix(encoded, offset) : 0;
     }
+
+    /**
+     * Returns one of the words of an encoded value, which unlike prefixes lose nothing: the first unequal words decide the order, as
+     * unsigned numbers. Returns 0 beyond the value's end, and if the codec has no such words.
+     */
+    default long orderWord(byte[] encoded, int offset, int index) {
+        return 0;
+    }
 }

@@ -41,13 +41,19 @@ abstract class FixedWidthCodec<T> extends LeafCodec<T> {
 
     @Override
     public final long orderPrefix(byte[] encoded, int offset) {
-        if (width >= Long.BYTES) {
-            return (long) LONG.get(encoded, offset);
+        return orderWord(encoded, offset, 0);
+    }
+
+    @Override
+    public final long orderWord(byte[] encoded, int offset, int index) {
+        int skipped = Long.BYTES * index;
+        if (width - skipped >= Long.BYTES) {
+            return (long) LONG.get(encoded, offset + skipped);
         }
-        long prefix = 0;
-        for (int i = 0; i < width; i++) {
-            prefix |= (encoded[offset + i] & 0xFFL) << (56 - 8 * i);
+        long word = 0;
+        for (int i = 0; i < width - skipped; i++) {
+            word |= (encoded[offset + skipped + i] & 0xFFL) << (56 - 8 * i);
         }
-        return prefix;
+        return word;
     }
 }

@@ -96,7 +96,7 @@ public final class SqlKeys {
 
     /** Returns the key of a single value that is only compared with others of its class. */
     public static Object ofScalar(Object value) {
-        return value instanceof BigDecimal decimal ? decimal.stripTrailingZeros() : SqlOrder.asInstant(value);
+        return value instanceof BigDecimal decimal ? WideDecimals.strip(decimal) : SqlOrder.asInstant(value);
     }
 
     /** Returns the key of any value. */
@@ -205,7 +205,7 @@ public final class SqlKeys {
     }
 
     private static Object ofDecimal(BigDecimal decimal) {
-        BigDecimal stripped = decimal.stripTrailingZeros();
+        BigDecimal stripped = WideDecimals.strip(decimal);
         long digits = (long) stripped.precision() - stripped.scale();
         boolean isLong = stripped.scale() <= 0
                 && (digits < LONG_DIGITS

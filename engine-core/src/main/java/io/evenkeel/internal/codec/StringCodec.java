@@ -163,6 +163,18 @@ final class StringCodec extends LeafCodec<String> {
         return prefix;
     }
 
+    /** Has four characters in each word. */
+    @Override
+    public long orderWord(byte[] encoded, int offset, int index) {
+        long header = header(encoded, offset);
+        int start = offset + headerLength(header);
+        long word = 0;
+        for (int i = 4 * index; i < 4 * index + 4; i++) {
+            word = word << Character.SIZE | (i < header >>> 1 ? charAt(encoded, start, (header & 1) != 0, i) : 0);
+        }
+        return word;
+    }
+
     private static boolean hasByte255(long bytes) {
         long inverted = ~bytes;
         return ((inverted - 0x0101010101010101L) & ~inverted & 0x8080808080808080L) != 0;

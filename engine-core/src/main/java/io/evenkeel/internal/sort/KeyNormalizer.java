@@ -3,6 +3,7 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -229,7 +230,12 @@ final class KeyNormalizer {
             writeMagnitude(Math.abs(unscaled), (int) keys.column(column + 1).get(row), out);
         } else if (keys.column(column + 2).value(row) instanceof BigDecimal large && large.signum() != 0) {
             signum = large.signum();
-            writeMagnitude(large.unscaledValue().abs().toString(), large.scale(), out);
+            BigDecimal narrow = WideDecimals.narrow(large);
+            if (narrow == null) {
+                writeMagnitude(large.unscaledValue().abs().toString(), large.scale(), out);
+            } else {
+                writeMagnitude(Math.abs(narrow.unscaledValue().longValue()), narrow.scale(), out);
+            }
         } else {
             out.writeByte(ZERO);
         }
@@ -240,10 +246,7 @@ final class KeyNormalizer {
 
     /** Writes a positive number of at most 18 digits. */
     private static void writeMagnitude(long unscaled, int scale, ByteWriter out) {
-        int digits = 1;
-        for (long power = 10; power <= unscaled; power *= 10) {
-            digits++;
-        }
+        int digits = WideDecimals.digits(unscaled);
         writeExponent((long) digits - scale, out);
         long rest = digits % 2 == 0 ? unscaled : 10 * unscaled;
         int pairs = (digits + 1) / 2;

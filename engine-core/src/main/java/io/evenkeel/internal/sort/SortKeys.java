@@ -27,7 +27,10 @@ final class SortKeys {
     /** Keys are compared directly beyond this many equal characters, which bounds the recursion. */
     private static final int MAX_DEPTH = 512;
 
+    private static final int MAX_WORDS = 32;
+
     private final SortOrder order;
+    private final PointerSort.Ties ties = (left, right) -> compare((int) left, this, (int) right);
     private final SortOrder.@Nullable Encoded encodedOrder;
     private final ByteWriter encodings = new ByteWriter(0);
     private final ByteReader reader = new ByteReader();
@@ -154,12 +157,10 @@ final class SortKeys {
             pairs[2 * i] = prefix((int) pairs[2 * i + 1], depth);
         }
         PointerSort.sort(pairs, from, to, work, null);
-        PointerSort.Ties ties = (left, right) -> compare((int) left, this, (int) right);
-        for (int start = from, end = from; start < to; start = end) {
+
+        for (int start = from, end; start < to; start = end) {
             long prefix = pairs[2 * start];
-            while (end < to && pairs[2 * end] == prefix) {
-                end++;
-            }
+            end = endOfRun(pairs, start, to);
             int first = (int) pairs[2 * start + 1];
             boolean continues = normalizer == null
                     ? provesEqualCharacters(prefix)
@@ -167,9 +168,47 @@ final class SortKeys {
             if (end - start >= MIN_REFINED && depth < MAX_DEPTH && continues) {
                 sort(pairs, work, start, end, depth + Long.BYTES);
             } else if (end - start > 1 && (continues || normalizer == null)) { // normalized keys that end are equal
-                PointerSort.sort(pairs, start, end, work, ties);
+                sortByWords(pairs, work, start, end, 0);
             }
         }
+    }
+
+    /** Sorts keys with one prefix that agree in their first words. Prefixes do not tell Cyrillic or Chinese strings apart, or the times of a day. */
+    private void sortByWords(long[] pairs, long[] work, int from, int to, int index) {
+        if (encodedOrder == null
+                || to - from < MIN_REFINED
+                || index == MAX_WORDS
+                || (index > 0 && pairs[2 * from] == order.flippedBits())) {
+            PointerSort.sort(pairs, from, to, work, ties);
+        } else if (!isSorted(pairs, from, to)) {
+            for (int i = from; i < to; i++) {
+                pairs[2 * i] = order.flippedBits()
+                        ^ encodedOrder.word(encodings.array(), offsets[(int) pairs[2 * i + 1]], index);
+            }
+            PointerSort.sort(pairs, from, to, work, null);
+            for (int start = from, end; start < to; start = end) {
+                end = endOfRun(pairs, start, to);
+                if (end - start > 1) {
+                    sortByWords(pairs, work, start, end, index + 1);
+                }
+            }
+        }
+    }
+
+    private static int endOfRun(long[] pairs, int start, int to) {
+        int end = start + 1;
+        while (end < to && pairs[2 * end] == pairs[2 * start]) {
+            end++;
+        }
+        return end;
+    }
+
+    private boolean isSorted(long[] pairs, int from, int to) {
+        int next = from + 1;
+        while (next < to && compare((int) pairs[2 * next - 1], this, (int) pairs[2 * next + 1]) <= 0) {
+            next++;
+        }
+        return next == to;
     }
 
     /** Returns whether keys with this prefix have eight equal characters. A last byte 0 may be padding; 255 stands for any above. */

@@ -37,6 +37,11 @@ public record SortOrder(
         /** Returns the prefix of a key after its first {@code depth} characters or bytes, as {@link Codec#orderPrefix} does. */
         long prefix(byte[] bytes, int start, int end, int depth);
 
+        /** Works like {@link Codec#orderWord}. */
+        default long word(byte[] bytes, int start, int index) {
+            return 0;
+        }
+
         int compare(byte[] left, int leftStart, int leftEnd, byte[] right, int rightStart, int rightEnd);
     }
 
@@ -114,6 +119,11 @@ public record SortOrder(
         }
 
         @Override
+        public long word(byte[] bytes, int start, int index) {
+            return codec.orderWord(bytes, start, index);
+        }
+
+        @Override
         public int compare(byte[] left, int leftStart, int leftEnd, byte[] right, int rightStart, int rightEnd) {
             return codec.compareEncoded(left, leftStart, right, rightStart);
         }
@@ -125,6 +135,11 @@ public record SortOrder(
         @Override
         public long prefix(byte[] bytes, int start, int end, int depth) {
             return bytes[start] == 0 ? 0 : present.orderPrefix(bytes, start + 1, depth);
+        }
+
+        @Override
+        public long word(byte[] bytes, int start, int index) {
+            return bytes[start] == 0 ? 0 : present.orderWord(bytes, start + 1, index);
         }
 
         @Override

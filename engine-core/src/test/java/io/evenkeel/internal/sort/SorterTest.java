@@ -60,7 +60,9 @@ final class SorterTest {
     }
 
     private static final double[] DOUBLES = {0.0, -0.0, Double.NaN, Double.NEGATIVE_INFINITY, -1.5, 1e300};
-    private static final String[] STEMS = {"", "a", "https://example.org/", "\0\0\0\0\0\0\0\0", "abcdefgÿ", "abcdefg€"};
+    private static final String[] STEMS = {
+        "", "a", "https://example.org/", "\0\0\0\0\0\0\0\0", "abcdefgÿ", "abcdefg€", "Москва", "東京😀"
+    };
 
     private static List<Function<Random, Object>> keyKinds(int distinct) {
         return List.of(
@@ -69,6 +71,10 @@ final class SorterTest {
                 random -> random.nextInt(distinct) - 5,
                 random -> random.nextBoolean() ? DOUBLES[random.nextInt(DOUBLES.length)] : random.nextInt(distinct),
                 random -> LocalDate.ofEpochDay(random.nextInt(distinct) - 5),
+                random -> LocalDate.ofEpochDay(random.nextInt(3) - 1)
+                        .atStartOfDay()
+                        .plusSeconds(random.nextInt(distinct)),
+                random -> BigDecimal.valueOf(random.nextInt(distinct) - 5, 1).setScale(random.nextInt(1, 40)),
                 random -> Instant.ofEpochSecond(random.nextInt(3) - 1, random.nextInt(distinct)),
                 random -> BigDecimal.valueOf(10L * random.nextInt(distinct), random.nextInt(2)),
                 random -> BigDecimal.valueOf(random.nextInt(distinct) - distinct / 2, random.nextInt(5) - 2),
