@@ -10,6 +10,7 @@ import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.TextColumnParser;
 import io.evenkeel.internal.format.scan.TextColumnParser.Notation;
 import io.evenkeel.internal.format.scan.ValueParser;
+import io.evenkeel.internal.record.RowCreationException;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +70,15 @@ final class BoundColumns {
                 slices,
                 this::unquote,
                 row -> parseSlowly(component, row),
-                fields.type(component),
+                fields.commonParser(component),
+                isConverted(component) ? Object.class : fields.type(component),
                 fields.components(),
                 notation);
+    }
+
+    /** Such a component is a column of objects that may be mutable, so rows must not share them. */
+    private boolean isConverted(int component) {
+        return !fields.property(component).mapping().isIdentity();
     }
 
     private void unquote(Slices texts, int count) {
@@ -130,6 +137,10 @@ final class BoundColumns {
         Object value = parseSlowly(component, 0);
         if (value == ValueParser.REJECTED) {
             return 0;
+        } else if (into.isWanted(component) && isConverted(component)) {
+            for (int row = 0; row < count; row++) {
+                into.column(component).set(into.size() + row, parseSlowly(component, 0));
+            }
         } else if (into.isWanted(component)) {
             into.column(component).repeat(value, into.size(), count);
         }
@@ -143,9 +154,9 @@ final class BoundColumns {
         parser.standAt(rows, row, fields.place(component));
         long repaired = parser.repaired();
         try {
-            Object value = fields.value(component, parser);
+            Object value = fields.property(component).fromStored(fields.value(component, parser));
             return parser.repaired() == repaired ? value : ValueParser.REJECTED;
-        } catch (BadFieldException | EngineException e) {
+        } catch (BadFieldException | RowCreationException | EngineException e) {
             return ValueParser.REJECTED; // the row is read again, which reports the reason
         }
     }

@@ -3,9 +3,11 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.internal.codegen.RecordFactory;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.format.scan.PlainNumbers;
+import io.evenkeel.internal.format.text.ByteParser;
 import io.evenkeel.internal.format.text.FieldType;
 import io.evenkeel.internal.format.text.UnclearValueException;
 import io.evenkeel.internal.format.text.ValueSpelling;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;
@@ -46,6 +48,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
     private final IntFunction<ValueSpelling> spellings;
     private final ValueSpelling[] componentSpellings;
     private final boolean[] areUsual;
+    private final @Nullable ByteParser[] commonParsers;
     private final Reading[] readings;
     private final ValueCache[] caches;
 
@@ -70,12 +73,14 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         int count = classes.length;
         this.types = new FieldType[count];
         this.areUsual = new boolean[count];
+        this.commonParsers = new ByteParser[count];
         this.readings = new Reading[count];
         this.caches = new ValueCache[count];
         ValueCache.Room room = new ValueCache.Room(MOST_CACHED);
         for (int i = 0; i < count; i++) {
             types[i] = FieldType.of(classes[i]).orElseThrow();
             areUsual[i] = componentSpellings[i].isUsual(classes[i]);
+            commonParsers[i] = ByteParser.of(classes[i], componentSpellings[i]);
             readings[i] = reading(classes[i]);
             if (readings[i] == Reading.SEEN_BEFORE) {
                 caches[i] = new ValueCache(room);
@@ -88,7 +93,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
 
     @Override
     Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
-        if (rowClass.hasConversions() || List.of(readings).contains(Reading.ALWAYS_PARSED)) {
+        if (List.of(readings).contains(Reading.ALWAYS_PARSED)) {
             return Optional.empty();
         }
         return parser.plainRows(header.own()).map(rows -> new BoundColumns(this, parser, rows, header));
@@ -121,6 +126,16 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
 
     Class<?> type(int component) {
         return classes[component];
+    }
+
+    Property property(int component) {
+        return rowClass.properties().get(component);
+    }
+
+    /** Returns the parser of a component's common values, or null. */
+    @Nullable
+    ByteParser commonParser(int component) {
+        return commonParsers[component];
     }
 
     /** Returns whether a component's values may be in Java's notation. */
@@ -263,6 +278,11 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         if (text == null
                 || (parser.isPaddedNullWord(places[component], text) && !FieldType.keepsPadding(classes[component]))) {
             return nothing(component);
+        }
+        ByteParser common = commonParsers[component];
+        Object parsed = common == null ? null : common.value(text);
+        if (parsed != null) {
+            return parsed;
         }
         if (areUsual[component]) {
             Optional<Object> usual = type.parse(text);

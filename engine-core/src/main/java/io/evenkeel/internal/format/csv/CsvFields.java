@@ -61,7 +61,8 @@ final class CsvFields {
         this.nullWords = nullWords.stream().filter(word -> !word.isEmpty()).toArray(String[]::new);
         this.copiesUtf8 =
                 decoder.isUtf8() && nullWords.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode);
-        this.hasNumberForNothing = nullWords.stream().anyMatch(word -> word.matches("-?[0-9.]+"));
+        this.hasNumberForNothing =
+                nullWords.stream().anyMatch(word -> word.matches("[-0-9., \\p{Sc}]*[0-9.][-0-9., \\p{Sc}]*"));
     }
 
     /** Overrides some fields with constant values. */

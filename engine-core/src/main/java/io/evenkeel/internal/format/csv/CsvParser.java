@@ -225,7 +225,7 @@ final class CsvParser implements AutoCloseable {
     void standAt(PlainRows rows, int row, int field) {
         input.startAt(rows.start(row));
         rowLength = rows.start(row + 1) - input.start();
-        line = nextLine + row;
+        line = nextLine + rows.linesBefore(row);
         if (field >= 0 && field < rows.columns()) {
             int start = rows.start(field, row);
             int end = rows.end(field, row);
@@ -242,7 +242,7 @@ final class CsvParser implements AutoCloseable {
     void leave(PlainRows rows, int count) {
         input.startAt(rows.start(count));
         rowLength = 0;
-        nextLine += count;
+        nextLine += rows.linesBefore(count);
     }
 
     /**

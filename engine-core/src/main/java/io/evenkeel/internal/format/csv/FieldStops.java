@@ -1,9 +1,10 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.internal.vector.Words;
+import java.util.Arrays;
 
 /**
- * Finds the separators and line feeds that end fields, up to the first byte that needs the slow path: a line end or an
+ * Finds the separators and line feeds that end fields, up to the first byte that needs the slow path: an
  * escape character inside of quotes, a quote that is not around a field or doubled in it, a carriage return alone.
  * Confined to one thread.
  */
@@ -30,6 +31,10 @@ final class FieldStops {
     /** The offset before the first field, followed by the offsets of the stops. */
     private final int[] places;
 
+    /** The offsets of the line feeds inside of quotes, ascending. */
+    private int[] quotedFeeds = {};
+
+    private int quotedFeedCount;
     private int count;
     private int lines;
     private long allBits;
@@ -64,6 +69,7 @@ final class FieldStops {
         places[0] = from - 1;
         count = 0;
         lines = 0;
+        quotedFeedCount = 0;
         allBits = 0;
         hasMarks = false;
         hasDoubled = false;
@@ -124,7 +130,7 @@ final class FieldStops {
         long closing = quotes & ~inside;
         long behindClosing = closing << 1 | wasClosing;
         long unusual = read
-                & ((inside & (feeds | returns | bitsOf(escape, bytes, at)))
+                & ((inside & bitsOf(escape, bytes, at))
                         | (quotes & inside & ~(stops << 1 | wasStop | behindClosing))
                         | (behindClosing & ~(stops | returns | quotes))
                         | ((returns << 1 | wasReturn) & ~feeds));
@@ -136,7 +142,18 @@ final class FieldStops {
         wasReturn = returns >>> 63;
         stops &= read & (Long.lowestOneBit(unusual) - 1);
         linesOfBlock = Long.bitCount(stops & feeds);
+        for (long quoted = inside & feeds & read; quoted != 0; quoted &= quoted - 1) {
+            if (quotedFeedCount == quotedFeeds.length) {
+                quotedFeeds = Arrays.copyOf(quotedFeeds, BLOCK + 2 * quotedFeedCount);
+            }
+            quotedFeeds[quotedFeedCount++] = at + Long.numberOfTrailingZeros(quoted);
+        }
         return stops;
+    }
+
+    /** Returns the number of line feeds inside of quotes before the start of a row. */
+    int quotedFeedsBefore(int rowStart) {
+        return ~Arrays.binarySearch(quotedFeeds, 0, quotedFeedCount, rowStart);
     }
 
     /** Returns a bit for each byte of a block that equals {@code mark}; none if that is negative. */

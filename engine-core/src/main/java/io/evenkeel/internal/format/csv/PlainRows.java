@@ -64,7 +64,7 @@ final class PlainRows {
         }
     }
 
-    /** If every row ends with a line feed and there are no others, no row contains one. */
+    /** If every row ends with a line feed and there are no others, no row contains one outside of quotes. */
     private int wholeRows() {
         int rows = stops.count() / columns;
         if (stops.lines() == rows && areEnded(rows)) {
@@ -104,6 +104,11 @@ final class PlainRows {
     /** Returns a row's offset; for the row after the last one, the end of the last. */
     int start(int row) {
         return start(0, row);
+    }
+
+    /** Returns the number of lines in the rows before one. */
+    int linesBefore(int row) {
+        return row + stops.quotedFeedsBefore(start(row));
     }
 
     /** Returns a field's start offset, including its quote. */

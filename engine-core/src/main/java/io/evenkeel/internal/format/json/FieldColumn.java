@@ -10,6 +10,7 @@ import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.TextColumnParser;
 import io.evenkeel.internal.format.scan.TextColumnParser.Notation;
 import io.evenkeel.internal.format.scan.ValueParser;
+import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.format.text.ByteSearch;
 import io.evenkeel.internal.format.text.LinesAhead;
 import io.evenkeel.internal.format.text.ValueSpelling;
@@ -122,11 +123,31 @@ final class FieldColumn {
                 .toList();
     }
 
+    /** Numbers may be in quotes. Those with a comma, or a point before three digits, need {@link OfScalar#checkString}. */
+    private static @Nullable WordParser commonParser(OfScalar reader) {
+        WordParser common = reader.common();
+        if (common == null || !ValueSpelling.isNumber(reader.plain())) {
+            return common;
+        }
+        return (bytes, start, length, first, second, at) -> {
+            int quote = length > 2
+                            && bytes[start] == '"'
+                            && (length < 6 || bytes[start + length - 5] != '.')
+                            && ByteSearch.find((byte) ',', bytes, start, start + length) < 0
+                    ? 1
+                    : 0;
+            return common.parse(bytes, start + quote, length - 2 * quote, first, second, at);
+        };
+    }
+
     private TextColumnParser parser(OfScalar reader) {
         return new TextColumnParser(
                 slices,
-                ValueSpelling.isNumber(reader.plain()) ? Quoting.NONE : FieldColumn::unquote,
+                ValueSpelling.isNumber(reader.plain())
+                        ? Quoting.NONE
+                        : (texts, count) -> unquote(texts, count, reader.common() != null),
                 row -> scalar(reader, row),
+                commonParser(reader),
                 reader.plain(),
                 source.record().components(),
                 reader.spelling().isUsual(reader.plain()) ? Notation.ALL : Notation.WHOLE);
@@ -196,11 +217,16 @@ final class FieldColumn {
         return row;
     }
 
-    private static void unquote(Slices slices, int count) {
+    /** @param keepsNumbers whether numbers are values too, as they are of timestamps */
+    private static void unquote(Slices slices, int count, boolean keepsNumbers) {
         byte[] bytes = slices.bytes();
         for (int row = 0; row < count; row++) {
-            int start = slices.starts()[row]++;
+            int start = slices.starts()[row];
             int length = slices.lengths()[row];
+            if (keepsNumbers && length > 0 && bytes[start] != '"') {
+                continue;
+            }
+            slices.starts()[row]++;
             boolean isBare =
                     length > 0 && bytes[start] == '"' && ByteSearch.find((byte) '\\', bytes, start, start + length) < 0;
             slices.lengths()[row] = isBare ? length - 2 : Slices.ABSENT;
@@ -303,6 +329,12 @@ final class FieldColumn {
     private @Nullable Object object(LinesAhead lines, int row) throws BadValueException {
         if (found.isNull(row)) {
             return source.isElement() ? null : source.record().absent(source.component());
+        }
+        if (source.reader() instanceof OfScalar reader && found.first(row) != '{' && found.first(row) != '[') {
+            Object value = scalar(reader, row);
+            if (value != ValueParser.REJECTED) {
+                return value;
+            }
         }
         factory = factory == null ? JsonObjects.factory() : factory;
         try (JsonParser json = factory.createParser(

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.json;
 
+import io.evenkeel.internal.format.text.ByteParser;
 import io.evenkeel.internal.format.text.FieldType;
 import io.evenkeel.internal.format.text.UnclearValueException;
 import io.evenkeel.internal.format.text.ValueSpelling;
@@ -53,7 +54,11 @@ interface ValueReader {
     static ValueReader of(ValueType type, ValueSpelling spelling, NumberStrings numbers) {
         if (type instanceof ValueType.Scalar scalar) {
             OfScalar reader = new OfScalar(
-                    scalar.javaClass(), FieldType.of(scalar.javaClass()).orElseThrow(), spelling, numbers);
+                    scalar.javaClass(),
+                    FieldType.of(scalar.javaClass()).orElseThrow(),
+                    spelling,
+                    numbers,
+                    ByteParser.of(scalar.javaClass(), spelling));
             return scalar.kind() == ScalarType.BYTES
                     ? new OfBytes(reader, of(TypeMapping.of(byte.class).stored(), spelling, numbers))
                     : reader;
@@ -113,8 +118,12 @@ interface ValueReader {
      * Reads strings, numbers, booleans, enums and dates from JSON strings, and all but strings also from unquoted
      * values.
      */
-    record OfScalar(Class<?> plain, FieldType type, ValueSpelling spelling, NumberStrings numbers)
-            implements ValueReader {
+    record OfScalar(
+            Class<?> plain,
+            FieldType type,
+            ValueSpelling spelling,
+            NumberStrings numbers,
+            @Nullable ByteParser common) implements ValueReader {
 
         @Override
         public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
@@ -143,7 +152,8 @@ interface ValueReader {
             if (text == null) {
                 return missing(field);
             }
-            return parse(text, field, spelling);
+            Object value = common == null ? null : common.value(text);
+            return value != null ? value : parse(text, field, spelling);
         }
 
         @Override

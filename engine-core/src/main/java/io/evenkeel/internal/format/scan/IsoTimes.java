@@ -62,7 +62,7 @@ public final class IsoTimes {
     }
 
     /** Parses a date, T or a space, a time with seconds, an optional fraction, and for an instant an offset. */
-    static boolean timestamp(
+    public static boolean timestamp(
             boolean isInstant, byte[] bytes, int start, int length, long[] first, long[] second, int position) {
         if (length < SECONDS || (bytes[start + DATE] != 'T' && bytes[start + DATE] != ' ')) {
             return false;

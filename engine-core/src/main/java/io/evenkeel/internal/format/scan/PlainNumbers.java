@@ -11,7 +11,7 @@ public final class PlainNumbers {
     /** Returned for bytes that are not a plain integer, and for this value itself. */
     public static final long NO_WHOLE = Long.MIN_VALUE;
 
-    /** Any integer of this many digits fits a long. */
+    /** Any integer of this many digits fits a long, and so does one more digit below 9 before them. */
     private static final int MAX_DIGITS = 18;
 
     /** Integers up to this are exact as doubles. */
@@ -78,7 +78,7 @@ public final class PlainNumbers {
         boolean isNegative = length > 0 && bytes[start] == '-';
         int at = isNegative ? start + 1 : start;
         int end = start + length;
-        if (at == end || end - at > MAX_DIGITS) {
+        if (at == end || end - at > MAX_DIGITS + (bytes[at] < '9' ? 1 : 0)) {
             return NO_WHOLE;
         }
         long few = end - at <= Long.BYTES ? digits(bytes, at, end - at) : -1;
@@ -129,11 +129,24 @@ public final class PlainNumbers {
         }
         int digits = end - first - (point < 0 ? 0 : 1);
         int behind = point < 0 ? 0 : end - point - 1;
-        if (digits == 0 || behind >= TENS.length) {
+        double quotient = digits == 0 ? Double.NaN : scaled(number, behind);
+        return isNegative ? -quotient : quotient;
+    }
+
+    /** Returns the double that is nearest to a decimal that is not negative, or NaN. */
+    public static double scaled(long unscaled, int scale) {
+        if (scale >= TENS.length || unscaled >= 10 * FULL) {
             return Double.NaN;
         }
-        double quotient = number <= MAX_EXACT ? number / TENS[behind] : quotient(number, TENS[behind]);
-        return isNegative ? -quotient : quotient;
+        return unscaled <= MAX_EXACT ? unscaled / TENS[scale] : quotient(unscaled, TENS[scale]);
+    }
+
+    /** Returns true only if the nearest double, rounded to the scale of a decimal that is not negative, is that decimal. */
+    public static boolean survivesAsDouble(long unscaled, int scale) {
+        double nearest = scaled(unscaled, scale);
+        double rough = (double) unscaled;
+        return !Double.isNaN(nearest)
+                && Math.abs(Math.fma(nearest, TENS[scale], -rough) - (double) (unscaled - (long) rough)) < 0.499;
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.lambda.Primitives;
+import java.time.LocalDate;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one column of a text format into vectors. Plain numbers and timestamps are parsed from their bytes. Other values go to the
+ * Parses one column of a text format into vectors. Common numbers and timestamps are parsed from their bytes. Other values go to the
  * reader's general parser, once per distinct byte sequence. Confined to one thread.
  */
 public final class TextColumnParser {
@@ -14,31 +16,40 @@ public final class TextColumnParser {
         NONE,
         /** Only integers. */
         WHOLE,
-        /** Also decimal points, and timestamps of ISO 8601. */
+        /** Also decimal points. */
         ALL
     }
 
     private final Slices slices;
     private final ValueParser slowParser;
 
+    private final @Nullable WordParser common;
     private final Class<?> box;
     private final boolean isNumber;
     private final boolean mayHavePoint;
     private final SliceValues values;
 
-    /** Creates a parser; the arguments are as for {@link SliceValues}. */
+    /** Creates a parser; the arguments are as for {@link SliceValues}. Dates are few, so looking them up is faster than {@code common}. */
     public TextColumnParser(
-            Slices slices, Quoting quoting, ValueParser slowParser, Class<?> type, int columns, Notation notation) {
+            Slices slices,
+            Quoting quoting,
+            ValueParser slowParser,
+            @Nullable WordParser common,
+            Class<?> type,
+            int columns,
+            Notation notation) {
         this.slices = slices;
+        this.common = common;
         this.slowParser = slowParser;
         this.box = Primitives.box(type);
-        this.isNumber = notation != Notation.NONE && (box == Integer.class || box == Long.class || box == Double.class);
+        this.isNumber = notation != Notation.NONE
+                && (box == Integer.class || box == Long.class || box == Double.class || box == Float.class);
         this.mayHavePoint = box == Double.class && notation == Notation.ALL;
         this.values = new SliceValues(
                 slices,
                 quoting,
                 isNumber ? this::boxed : slowParser,
-                notation == Notation.ALL ? TextWordParsers.of(type) : null,
+                type == UUID.class ? UuidText::parse : type == LocalDate.class ? null : common,
                 columns);
     }
 
@@ -70,7 +81,12 @@ public final class TextColumnParser {
         int row = from;
         while (row < count) {
             row = readShort(words, at, row, count);
-            if (row < count) {
+            if (row < count
+                    && common != null
+                    && common.parse(
+                            slices.bytes(), slices.starts()[row], slices.lengths()[row], words, words, at + row)) {
+                row++;
+            } else if (row < count) {
                 Object value = boxed(row);
                 if (value == ValueParser.REJECTED) {
                     break;
@@ -93,7 +109,9 @@ public final class TextColumnParser {
     private @Nullable Object boxed(int row) {
         int start = slices.starts()[row];
         int length = Math.max(0, slices.lengths()[row]);
-        if (box == Double.class) {
+        if (box == Float.class) {
+            return slowParser.make(row);
+        } else if (box == Double.class) {
             double number = PlainNumbers.decimal(slices.bytes(), start, length, mayHavePoint);
             return Double.isNaN(number) ? slowParser.make(row) : Double.valueOf(number);
         }

@@ -2,7 +2,7 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.codec.LogicalType;
 
-/** Converts the bytes of a value in a file to the words of a {@link LogicalType}, without creating the value. Immutable. */
+/** Converts the bytes of a value in a file to the words of a number or a {@link LogicalType}. */
 @FunctionalInterface
 public interface WordParser {
     /**

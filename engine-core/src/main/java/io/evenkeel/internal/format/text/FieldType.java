@@ -116,8 +116,9 @@ public record FieldType(String title, boolean primitive, Function<String, Object
     }
 
     private static FieldType enumeration(Class<?> type) {
+        Object[] constants = type.getEnumConstants();
         return new FieldType("constant of " + type.getSimpleName(), false, text -> {
-            for (Object constant : type.getEnumConstants()) {
+            for (Object constant : constants) {
                 if (((Enum<?>) constant).name().equals(text.strip())) {
                     return constant;
                 }

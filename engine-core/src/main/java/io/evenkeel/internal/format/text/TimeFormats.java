@@ -189,7 +189,7 @@ public record TimeFormats(
                 : ZonedDateTime.from((TemporalAccessor) value);
     }
 
-    private ZoneId zoneOrUtc() {
+    ZoneId zoneOrUtc() {
         return zone == null ? ZoneOffset.UTC : zone;
     }
 

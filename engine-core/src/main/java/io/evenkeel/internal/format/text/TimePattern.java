@@ -43,11 +43,13 @@ public final class TimePattern implements Serializable {
     private final String pattern;
     private final boolean hasZone;
     private final boolean hasZoneName;
+    private final @Nullable SimplePattern simple;
     private transient volatile @Nullable DateTimeFormatter formatter;
 
     /** @throws EngineException if it is no pattern */
     TimePattern(String pattern) {
         this.pattern = pattern;
+        this.simple = SimplePattern.of(pattern);
         String letters = pattern.replaceAll("'[^']*'", "");
         this.hasZone = letters.matches("(?s).*[VvzOXxZ].*");
         this.hasZoneName = letters.contains("z");
@@ -99,6 +101,12 @@ public final class TimePattern implements Serializable {
             parts[i] = parts[i].replace('y', 'u');
         }
         return String.join("'", parts);
+    }
+
+    /** Returns the form in which values can be scanned from bytes; null if it has none. */
+    @Nullable
+    SimplePattern simple() {
+        return simple;
     }
 
     /** Returns whether it has an offset or a zone. */

@@ -1,12 +1,14 @@
 package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.format.file.FilePiece;
+import io.evenkeel.internal.format.scan.PlainNumbers;
 import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -114,7 +116,9 @@ public final class TypeInference {
 
     private boolean reads(Class<?> type, String text, ValueSpelling spelling) {
         try {
-            Optional<Object> value = admits(type, text, spelling) ? spelling.read(type, text) : Optional.empty();
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            boolean isAdmitted = admitsPlainly(type, bytes, 0, bytes.length) || admits(type, text, spelling);
+            Optional<Object> value = isAdmitted ? spelling.read(type, text) : Optional.empty();
             if (value.orElse(null) instanceof BigDecimal decimal) {
                 decimalDigits = decimalDigits.widen(new DecimalType(decimal.precision(), decimal.scale()));
             }
@@ -187,7 +191,9 @@ public final class TypeInference {
             return hasInteger
                     && (type == Long.class
                             ? point == end && end - first <= DECIMAL_DIGITS
-                            : end - start <= EXACT_DOUBLE_DIGITS && (point == end || isFraction(bytes, point, end)));
+                            : isPlainDouble(bytes, first, point, end));
+        } else if (type == Boolean.class) {
+            return hasShape("true", bytes, start, end) || hasShape("false", bytes, start, end);
         } else if (type == LocalDate.class) {
             return hasShape("0000-00-00", bytes, start, end);
         } else if (type == LocalDateTime.class) {
@@ -196,6 +202,26 @@ public final class TypeInference {
             return isPlainTimestamp(bytes, start, end - offsetLength(bytes, start, end));
         }
         return type == String.class;
+    }
+
+    private static boolean isPlainDouble(byte[] bytes, int first, int point, int end) {
+        if (end - first > DECIMAL_DIGITS
+                || (point < end
+                        && ((bytes[point] != '.' && bytes[point] != ',')
+                                || point + 1 == end
+                                || afterDigits(bytes, point + 1, end) < end))) {
+            return false;
+        } else if (end - first < EXACT_DOUBLE_DIGITS) {
+            return true;
+        }
+        long unscaled = 0;
+        for (int at = first; at < end; at++) {
+            if (unscaled >= Long.MAX_VALUE / 10) {
+                return false;
+            }
+            unscaled = at == point ? unscaled : 10 * unscaled + bytes[at] - '0';
+        }
+        return PlainNumbers.survivesAsDouble(unscaled, Math.max(0, end - point - 1));
     }
 
     private static boolean isPlainTimestamp(byte[] bytes, int start, int end) {

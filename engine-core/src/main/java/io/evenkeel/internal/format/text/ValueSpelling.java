@@ -75,6 +75,13 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
      * @throws UnclearValueException if it is ambiguous
      */
     public Optional<Object> read(Class<?> type, String text) throws UnclearValueException {
+        ByteParser common = ByteParser.of(type, this);
+        Object value = common == null ? null : common.value(text);
+        return value != null ? Optional.of(value) : readSlowly(type, text);
+    }
+
+    /** Works like {@link #read} with the general parsers alone. */
+    Optional<Object> readSlowly(Class<?> type, String text) throws UnclearValueException {
         Optional<FieldType> known = FieldType.of(type);
         if (known.isEmpty()) {
             return Optional.empty();

@@ -14,13 +14,18 @@ import io.evenkeel.text.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -31,7 +36,16 @@ class BoundColumnsTest {
 
     private static final String MARKS = "\"\",,\r\n\\\\.- x\u00a2\u008a\u00ac";
     private static final List<String> TEXTS = List.of(
-            "", "\"\"", "\\N", "NA", "\"NA\"", "\"a,\"\"b\"\"\"", "\u00c3\u00a9", "\"" + "long, ".repeat(30) + "\"");
+            "",
+            "\"\"",
+            "\\N",
+            "NA",
+            "\"NA\"",
+            "\"two\nlines\"",
+            "\"\r\n\n,\"",
+            "\"a,\"\"b\"\"\"",
+            "\u00c3\u00a9",
+            "\"" + "long, ".repeat(30) + "\"");
 
     @TempDir
     Path directory;
@@ -93,6 +107,40 @@ class BoundColumnsTest {
                         .isEqualTo(rows.stream().map(seen).toList());
             }
         });
+    }
+
+    @Test
+    void rowsWithLineBreaksInQuotesAreFoundTogether() {
+        String text = "1,\"a\nb\r\n\"\n2,c\n3,\"\n\"\n";
+        PlainRows rows = new PlainRows(2, (byte) ',', '"', CsvMarks.NONE, CsvMarks.NONE);
+        rows.find(
+                (text + " ".repeat(FieldStops.BLOCK)).getBytes(StandardCharsets.UTF_8),
+                0,
+                text.length(),
+                text.length(),
+                9);
+        assertThat(IntStream.rangeClosed(0, rows.count()).map(rows::linesBefore))
+                .containsExactly(0, 3, 4, 6);
+    }
+
+    record Converted(Optional<String> name, Timestamp time, OptionalInt count) {}
+
+    @Test
+    void convertedValuesAreNotShared() throws Exception {
+        Path path = Files.writeString(
+                directory.resolve("converted.csv"),
+                "name,time,count\n" + "a,2026-01-31 10:00:00+01,\n,2026-01-31 10:00:00+01,7\n".repeat(600));
+        TakenRows taken = new TakenRows(true);
+        assertThat(read(CsvInput.of(path.toString(), CsvRows.options()), Converted.class, 1 << 16, taken))
+                .isEmpty();
+        Timestamp time = Timestamp.from(Instant.parse("2026-01-31T09:00:00Z"));
+        assertThat(taken.rows())
+                .hasSize(1_200)
+                .containsOnly(
+                        new Converted(Optional.of("a"), time, OptionalInt.empty()),
+                        new Converted(Optional.empty(), time, OptionalInt.of(7)));
+        assertThat(((Converted) taken.rows().get(0)).time())
+                .isNotSameAs(((Converted) taken.rows().get(2)).time());
     }
 
     record Names(String first, String last) {}

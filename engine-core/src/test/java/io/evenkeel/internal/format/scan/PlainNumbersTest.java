@@ -73,7 +73,7 @@ class PlainNumbersTest {
         checkShort(text);
         long whole = whole(text);
         double decimal = decimal(text, true);
-        if (text.matches("-?[0-9]{1,18}")) {
+        if (text.matches("-?[0-8]?[0-9]{1,18}")) {
             assertThat(whole).as(text).isEqualTo(Long.parseLong(text));
         } else {
             assertThat(whole).as(text).isEqualTo(PlainNumbers.NO_WHOLE);
