@@ -3,6 +3,8 @@ package io.evenkeel.dataset;
 import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.SqlKeys;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -94,7 +96,8 @@ record ColumnSummary(
     @SuppressWarnings("NullAway") // a pair may hold null
     private static Map<Integer, ColumnSummary> summarize(Dataset<Row> rows, Schema schema, List<Integer> columns) {
         int[] indexes = columns.stream().mapToInt(Integer::intValue).toArray();
-        Dataset<Pair<Pair<Integer, Object>, Long>> counts = rows.<Pair<Integer, Object>>mapMulti((row, cells) -> {
+        Dataset<Pair<Pair<Integer, Object>, Long>> counts = pruned(rows, schema, columns)
+                .<Pair<Integer, Object>>mapMulti((row, cells) -> {
                     for (int index : indexes) {
                         cells.accept(Pair.of(index, row.get(index)));
                     }
@@ -113,6 +116,15 @@ record ColumnSummary(
                 .mapToPair(summary -> summary)
                 .reduceByKey(ColumnSummary::merge)
                 .collectAsMap();
+    }
+
+    /** Returns rows in which the other columns may be null. */
+    @SuppressWarnings("unchecked") // the function returns its argument
+    private static Dataset<Row> pruned(Dataset<Row> rows, Schema schema, List<Integer> columns) {
+        Map<String, PartsRead> read = new HashMap<>();
+        columns.forEach(
+                column -> read.put(PartsRead.column(schema.column(column).name()), PartsRead.ALL));
+        return (Dataset<Row>) (Dataset<?>) rows.map(new SelectedParts(new PartsRead(false, read)));
     }
 
     /** Returns the summary of each column that occurs in some counts. */

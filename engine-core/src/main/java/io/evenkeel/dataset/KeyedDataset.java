@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
@@ -21,6 +22,7 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.FunctionUse;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.optimizer.SamplePlacement;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
@@ -483,9 +485,15 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
             SerializableFunction<? super V, ? extends C> time) {
         CallSite site = checked("latestByKey", time);
         if (!Purity.isPure(time)) {
-            return this.<C>decorated(site, time)
-                    .largestByKey(site, DecoratedRows.<V, C>byField())
-                    .mapped(site, new Projections.PairValue<>());
+            KeyedDataset<K, Pair<C, V>> ranked = decorated(site, time);
+            // A selection encodes its values, also where no shuffle follows. A plain bean loses nothing by that.
+            boolean selects = ConstantClasses.isValue(FieldType.of(time).type())
+                    && RecordShape.isPlainBean(
+                            LambdaAnalyzer.analyze(time, null).rowType());
+            KeyedDataset<K, Pair<C, V>> latest = selects
+                    ? ranked.combined(site, Combiners.untyped(Combiners.largestBy(new Projections.PairKey<>())))
+                    : ranked.largestByKey(site, DecoratedRows.<V, C>byField());
+            return latest.mapped(site, new Projections.PairValue<>());
         }
         return ConstantClasses.isValue(FieldType.of(time).type())
                 ? combined(site, Combiners.untyped(Combiners.largestBy(time)))

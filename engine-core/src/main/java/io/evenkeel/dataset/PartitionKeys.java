@@ -6,6 +6,7 @@ import io.evenkeel.internal.lambda.ComponentAt;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.record.Row;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -30,24 +31,30 @@ final class PartitionKeys {
 
     private PartitionKeys() {}
 
-    /** Returns the function that selects the partition columns of a record; empty if the key has to be the directory. */
+    /** Returns the function that selects the partition columns of a record or a row; empty if the key has to be the directory. */
     static Optional<SerializableFunction<?, ?>> of(RowClass type, List<String> columns) {
-        if (!type.type().isRecord() || !RecordShape.isPlain(type.type())) {
+        if (type.schema().isEmpty() && !RecordShape.isPlain(type.type())) {
             return Optional.empty();
         }
         List<String> names = type.properties().stream().map(Property::column).toList();
-        List<RecordShape.Component> components = RecordShape.of(type.type()).components();
         SerializableFunction<Object, ?> key = null;
         for (String column : columns) {
             int index = names.indexOf(column);
-            if (index < 0
-                    || names.size() != components.size()
-                    || !NAMED_UNIQUELY.contains(components.get(index).type())
-                    || !type.properties().get(index).hasPlainAccessors()) {
+            Property property = index < 0 ? null : type.properties().get(index);
+            if (property == null
+                    || !NAMED_UNIQUELY.contains(property.mapping().declaredClass())
+                    || !property.hasPlainGetter()) {
                 return Optional.empty();
             }
-            key = key == null ? new ComponentAt(index) : new Projections.ToPair<>(key, new ComponentAt(index));
+            SerializableFunction<Object, ?> value =
+                    type.schema().isPresent() ? columnOf(column) : new ComponentAt(index);
+            key = key == null ? value : new Projections.ToPair<>(key, value);
         }
         return Optional.ofNullable(key);
+    }
+
+    @SuppressWarnings("NullAway") // a key may be null
+    private static SerializableFunction<Object, Object> columnOf(String name) {
+        return row -> ((Row) row).get(name);
     }
 }

@@ -3,6 +3,9 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.FormProjection;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.TableProjection;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.Reflective;
 import io.evenkeel.internal.optimizer.Materializations;
@@ -19,6 +22,7 @@ import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the columns of datasets, and converts their rows to and from {@link Row}s. Stateless. */
@@ -84,7 +88,7 @@ final class RowConversions {
 
     /** @param layout null if the schema was declared: named parts are then matched by name, and others by position */
     private record ToRow(Schema schema, @Nullable TableLayout layout, RecordValues records)
-            implements SerializableFunction<Object, Row>, RowProducer, Reflective {
+            implements SerializableFunction<Object, Row>, RowProducer, Reflective, FormProjection {
         ToRow(Schema schema, @Nullable TableLayout layout) {
             this(schema, layout, new RecordValues(schema));
         }
@@ -97,6 +101,11 @@ final class RowConversions {
             @Nullable
             Object[] inOrder = layout == null || layout instanceof TableLayout.Named ? records.of(value) : null;
             return Row.of(schema, inOrder != null ? inOrder : values(value).toArray());
+        }
+
+        @Override
+        public Optional<RowForm> project(RowForm rows) {
+            return TableProjection.of(rows, layout == null ? TableLayout.byName(schema) : layout, schema);
         }
 
         private List<?> values(@Nullable Object value) {

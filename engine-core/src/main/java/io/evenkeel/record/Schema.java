@@ -35,6 +35,9 @@ public final class Schema implements Serializable {
     /** The columns of the last other schema that was equal, as operators compare the same two for each row. Threads may race. */
     private transient @Nullable Object lastEqual;
 
+    /** Computed on demand. Threads may race. */
+    private transient int hash;
+
     /** A name and a type. Immutable. */
     public record Column(String name, ColumnType type) implements Serializable {
 
@@ -206,7 +209,12 @@ public final class Schema implements Serializable {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(columns);
+        int known = hash;
+        if (known == 0) {
+            known = Arrays.hashCode(columns);
+            hash = known;
+        }
+        return known;
     }
 
     /** Returns the columns as in {@code (id Long, name String)}. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codec;
 
 import java.lang.invoke.MethodType;
+import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
@@ -10,16 +11,16 @@ public abstract class BeanCopier {
         @Override
         protected BeanCopier computeValue(Class<?> type) {
             RecordShape shape = RecordShape.of(type);
-            RecordCode generated = new RecordCode(BeanCopier.class);
-            generated.method("copy", MethodType.methodType(Object.class, Object.class), code -> {
-                generated.makeRecord(code, shape, i -> {
+            RecordCode generated = new RecordCode(BeanCopier.class, List.of(shape));
+            generated.method("copy", MethodType.methodType(Object.class, Object.class), method -> {
+                generated.makeRecord(method, shape, (code, i) -> {
                     generated.loadComponent(code, shape, i, 1);
                     Class<?> argument = RecordCode.argument(shape, i);
                     if (!argument.isPrimitive()) {
                         code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(argument));
                     }
                 });
-                code.visitInsn(Opcodes.ARETURN);
+                method.visitInsn(Opcodes.ARETURN);
             });
             return (BeanCopier) generated.instance();
         }

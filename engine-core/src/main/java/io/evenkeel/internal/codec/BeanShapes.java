@@ -22,15 +22,15 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Describes a bean as if it were a record: its fields are the components, and its constructor creates an instance as Kryo
- * does and then assigns them. A class qualifies only if that copies it as Kryo would, unless one instance refers to an object twice. Its
+ * Describes a bean as if it were a record: its fields are the components, and they are assigned to an instance that is created as Kryo
+ * does it. A class qualifies only if that copies it as Kryo would, unless one instance refers to an object twice. Its
  * fields must hold single values, other beans or lists of these, it must not contain itself, and it must not customise its
  * serialisation. Stateless.
  */
 final class BeanShapes {
 
-    /** The limit keeps the constructor below the JVM's 255 argument slots. */
-    private static final int MAX_FIELDS = 120;
+    /** With more, the generated code could exceed the limits of a class file. */
+    private static final int MAX_FIELDS = 512;
 
     /** Deeper nesting is left to Kryo, which also ends the search in a class that contains itself. */
     private static final int MAX_DEPTH = 4;
@@ -148,33 +148,32 @@ final class BeanShapes {
     /** Returns the shape of a bean. */
     static RecordShape inspect(Class<?> type) {
         List<Field> fields = storedFields(type);
-        List<Class<?>> types = fields.stream().<Class<?>>map(Field::getType).toList();
+
         List<RecordShape.Component> components = new ArrayList<>();
         MethodHandles.Lookup lookup = MethodHandles.lookup();
         try {
-            // (bean, values...) -> bean, with one assignment folded in for each field
-            MethodHandle assign = MethodHandles.dropArguments(MethodHandles.identity(Object.class), 1, types);
+
             for (Field field : fields) {
                 field.setAccessible(true);
                 Class<?> declared = field.getType();
-                MethodHandle setter =
-                        lookup.unreflectSetter(field).asType(MethodType.methodType(void.class, Object.class, declared));
-                MethodType all = assign.type().changeReturnType(void.class);
-                assign = MethodHandles.foldArguments(
-                        assign, MethodHandles.permuteArguments(setter, all, 0, 1 + components.size()));
+
                 MethodType getter =
                         MethodType.methodType(declared.isPrimitive() ? declared : Object.class, Object.class);
                 components.add(new RecordShape.Component(
-                        declared, lookup.unreflectGetter(field).asType(getter)));
+                        field, lookup.unreflectGetter(field).asType(getter)));
             }
-            return new RecordShape(
-                    type,
-                    List.copyOf(components),
-                    MethodHandles.foldArguments(assign, instantiator(type, lookup)),
-                    false,
-                    false);
+            return new RecordShape(type, List.copyOf(components), instantiator(type, lookup), false, false);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type.getName() + " is neither a record nor a bean", e);
+        }
+    }
+
+    /** Returns a handle that assigns a field of a bean. */
+    static MethodHandle setter(RecordShape.Component component) {
+        try {
+            return MethodHandles.lookup().unreflectSetter(component.field());
+        } catch (IllegalAccessException e) {
+            throw new LinkageError(component.field() + " is not accessible", e);
         }
     }
 

@@ -1,9 +1,10 @@
 package io.evenkeel.internal.codec;
 
-import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ObjIntConsumer;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -26,10 +27,10 @@ public abstract class RecordBytes {
     public abstract Object read(ByteReader in) throws Throwable;
 
     /** Returns the generated implementation for a record class, which must have at least one component. */
-    static RecordBytes of(RecordShape shape, List<RecordCodec.Part> parts, MethodHandle constructor) {
-        RecordCode made = new RecordCode(RecordBytes.class);
-        made.method("write", MethodType.methodType(void.class, Object.class, ByteWriter.class), code -> {
-            for (int i = 0; i < parts.size(); i++) {
+    static RecordBytes of(RecordShape shape, List<RecordCodec.Part> parts, boolean isForFiles) {
+        RecordCode made = new RecordCode(RecordBytes.class, List.of(shape));
+        made.method("write", MethodType.methodType(void.class, Object.class, ByteWriter.class), method -> {
+            made.repeat(method, void.class, parts.size(), (code, i) -> {
                 Codec<Object> codec = parts.get(i).codec();
                 if (codec != null) {
                     made.load(code, codec, Codec.class);
@@ -42,11 +43,11 @@ public abstract class RecordBytes {
                 } else {
                     codec(code, "write", MethodType.methodType(void.class, Object.class, ByteWriter.class));
                 }
-            }
-            code.visitInsn(Opcodes.RETURN);
+            });
+            method.visitInsn(Opcodes.RETURN);
         });
-        made.method("read", MethodType.methodType(Object.class, ByteReader.class), code -> {
-            made.makeRecord(code, shape, constructor, component -> {
+        made.method("read", MethodType.methodType(Object.class, ByteReader.class), method -> {
+            ObjIntConsumer<MethodVisitor> components = (code, component) -> {
                 Codec<Object> codec = parts.get(component).codec();
                 if (codec != null) {
                     made.load(code, codec, Codec.class);
@@ -59,8 +60,20 @@ public abstract class RecordBytes {
                     codec(code, "read", MethodType.methodType(Object.class, ByteReader.class));
                     code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type));
                 }
-            });
-            code.visitInsn(Opcodes.ARETURN);
+            };
+            if (shape.type().isRecord()) {
+                made.makeRecord(
+                        method,
+                        shape,
+                        isForFiles ? RecordConstructors.lenient(shape) : RecordConstructors.checked(shape),
+                        components);
+            } else {
+                made.invoke(
+                        method,
+                        RecordConstructors.resolving(shape.type(), MethodHandles.identity(Object.class)),
+                        () -> made.makeRecord(method, shape, components));
+            }
+            method.visitInsn(Opcodes.ARETURN);
         });
         return (RecordBytes) made.instance();
     }

@@ -136,8 +136,7 @@ final class RecordCodec implements Codec<Object> {
     private RecordBytes bytes() {
         RecordBytes known = bytes;
         if (known == null) {
-            known = RecordBytes.of(
-                    shape, parts, isForFiles ? RecordConstructors.lenient(shape) : RecordConstructors.checked(shape));
+            known = RecordBytes.of(shape, parts, isForFiles);
             bytes = known;
         }
         return known;

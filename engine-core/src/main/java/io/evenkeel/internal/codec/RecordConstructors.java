@@ -77,8 +77,11 @@ final class RecordConstructors {
     }
 
     private static MethodHandle reporting(RecordShape shape, Consumer<String> onChange) {
-        MethodHandle constructor = comparing(shape, onChange);
-        Class<?> type = shape.type();
+        return resolving(shape.type(), comparing(shape, onChange));
+    }
+
+    /** Returns a handle that passes the result of another one to the {@code readResolve} of a class, if it has one. */
+    static MethodHandle resolving(Class<?> type, MethodHandle constructor) {
         if (!ClassTraits.resolvesOnRead(type)) {
             return constructor;
         }
@@ -96,9 +99,7 @@ final class RecordConstructors {
 
     private static MethodHandle comparing(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = shape.constructor();
-        if (shape.hasPlainConstructor()
-                || shape.components().isEmpty()
-                || !shape.type().isRecord()) {
+        if (shape.hasPlainConstructor() || shape.components().isEmpty()) {
             return constructor;
         }
         // (record, components...) -> record, with one check folded in for each scalar component

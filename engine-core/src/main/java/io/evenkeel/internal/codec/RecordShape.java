@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the class
  * @param components in the order of the canonical constructor
- * @param constructor the canonical constructor, with its own parameter types, returning Object
+ * @param constructor the canonical constructor, with its own parameter types, returning Object; that of a bean has no parameters
  * @param hasGeneratedEquals whether equals and hashCode are compiler-generated, so that records are equal when their
  *     components are
  * @param hasPlainConstructor whether the canonical constructor only assigns the components, so that it may be called
@@ -50,10 +48,13 @@ public record RecordShape(
     /**
      * One component.
      *
-     * @param type its declared class
      * @param getter reads the field; takes Object, returns the declared primitive, or Object
      */
-    public record Component(Class<?> type, MethodHandle getter) {
+    public record Component(Field field, MethodHandle getter) {
+        /** Returns its declared class. */
+        public Class<?> type() {
+            return field.getType();
+        }
 
         /** Returns this component of a record; primitives are boxed. */
         public @Nullable Object valueOf(Object record) {
@@ -100,13 +101,17 @@ public record RecordShape(
 
     /** Returns the fields of the components, in their order. */
     public List<Field> fields() {
-        if (!type.isRecord()) {
-            return BeanShapes.storedFields(type);
+        return components.stream().map(Component::field).toList();
+    }
+
+    /** Returns the index of the first component whose field has a name, or -1. */
+    public int indexOf(String field) {
+        for (int i = 0; i < components.size(); i++) {
+            if (components.get(i).field().getName().equals(field)) {
+                return i;
+            }
         }
-        Map<String, Field> byName = ClassTraits.fields(type).collect(Collectors.toMap(Field::getName, field -> field));
-        return Arrays.stream(type.getRecordComponents())
-                .map(component -> byName.get(component.getName()))
-                .toList();
+        return -1;
     }
 
     /**
@@ -129,7 +134,9 @@ public record RecordShape(
                 Class<?> declared = component.getType();
                 MethodHandle getter = lookup.findGetter(type, component.getName(), declared);
                 Class<?> result = declared.isPrimitive() ? declared : Object.class;
-                components.add(new Component(declared, getter.asType(MethodType.methodType(result, Object.class))));
+                components.add(new Component(
+                        type.getDeclaredField(component.getName()),
+                        getter.asType(MethodType.methodType(result, Object.class))));
             }
             Class<?>[] types = Arrays.stream(type.getRecordComponents())
                     .map(RecordComponent::getType)

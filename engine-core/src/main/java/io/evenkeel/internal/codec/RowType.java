@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param columns the number of columns
  */
 public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, List<RowType> parts, int columns) {
-    /** A wider record is one encoded column, because the JVM would not compile the method that creates it. */
-    private static final int MOST_COLUMNS = 256;
+    /** A wider record is one encoded column, because a batch would hold too few rows. */
+    private static final int MOST_COLUMNS = 1_024;
 
     /** The type of {@link Long} values. */
     public static final RowType LONG = of(BoxedCodecs.longs());

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,22 +91,26 @@ public record ComputedColumns(
             types.addAll(Arrays.asList(all).subList(first + types.size(), all.length));
             return stored;
         }
-        return form instanceof Struct made
-                ? new Struct(
-                        made.shape(),
-                        made.parts().stream()
-                                .map(part -> numbered(part, first, types))
-                                .toList())
-                : form;
+        return mapParts(form, part -> numbered(part, first, types)).orElse(form);
     }
 
     private static RowForm onlyNew(RowForm form, int first) {
-        if (form instanceof Struct made) {
-            return new Struct(
-                    made.shape(),
-                    made.parts().stream().map(part -> onlyNew(part, first)).toList());
+        if (form.columns().length() <= first) {
+            return new Unread();
         }
-        return form.columns().nextSetBit(0) >= first ? form : new Unread();
+        return mapParts(form, part -> onlyNew(part, first)).orElse(form);
+    }
+
+    /** Returns a record or a {@code Row} with other parts; empty for any other form. */
+    private static Optional<RowForm> mapParts(RowForm form, UnaryOperator<RowForm> change) {
+        if (form instanceof RowForm.Elements row) {
+            return Optional.of(new RowForm.Elements(
+                    row.type(), row.parts().stream().map(change).toList(), row.schema()));
+        }
+        return form instanceof Struct made
+                ? Optional.of(new Struct(
+                        made.shape(), made.parts().stream().map(change).toList()))
+                : Optional.empty();
     }
 
     /** Returns whether all new values are stored as words. */

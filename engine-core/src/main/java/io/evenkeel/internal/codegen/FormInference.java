@@ -20,7 +20,7 @@ public final class FormInference {
 
     private static final int MAX_DEPTH = 8;
 
-    /** Beyond this only the top-level record is split, because the JVM does not compile very long methods. */
+    /** Beyond this only the top-level record is split, because a wide form is inferred anew for the first null of each part. */
     private static final int MAX_COLUMNS = 128;
 
     /** The form of a part that was null in all rows so far. */

@@ -9,6 +9,7 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -125,6 +126,11 @@ final class Projection {
         if (value instanceof Value.Selected some) {
             return layout(some.value(), declared).only(some.read());
         }
+        RowForm changed = value instanceof Value.ChangedRow ? rowLayout(value) : null;
+        if (changed != null && fits(changed, declared)) {
+            computes = true;
+            return changed;
+        }
         RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
         if (copied != null && fits(copied, declared)) {
             return copied;
@@ -143,6 +149,38 @@ final class Projection {
         boolean mayBeNull = value instanceof Value.Choice;
         Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
         return new Column(COMPUTED, isKnown ? known : declared);
+    }
+
+    /** Returns the layout of a {@code Row} of the input after some changes; null if its schema is unknown, or a change fails. */
+    private RowForm.@Nullable Elements rowLayout(Value value) {
+        if (!(value instanceof Value.ChangedRow change)) {
+            return value instanceof Value.Input input && find(input, rows) instanceof RowForm.Elements row ? row : null;
+        }
+        RowForm.Elements before = rowLayout(change.row());
+        Schema schema = before == null || before.schema() == null ? null : changed(before.schema(), change);
+        if (before == null || schema == null) {
+            return null;
+        }
+        List<RowForm> parts = new ArrayList<>(before.parts());
+        if (change.former() == null) {
+            parts.add(new Unread());
+            parts.set(
+                    schema.indexOf(change.column()),
+                    new Column(COMPUTED, schema.typeOf(change.column()).javaClass()));
+        }
+        return new RowForm.Elements(before.type(), parts.subList(0, schema.size()), schema);
+    }
+
+    private static @Nullable Schema changed(Schema schema, Value.ChangedRow change) {
+        String former = change.former();
+        if (former != null) {
+            return schema.has(former) && !schema.has(change.column()) ? schema.rename(former, change.column()) : null;
+        } else if (change.columnType() == null) {
+            return schema.has(change.column()) ? schema : null;
+        }
+        return change.columnType() instanceof Value.Captured known && known.object() instanceof ColumnType type
+                ? schema.with(change.column(), type)
+                : null;
     }
 
     /** A record that turns out to be null fails the computation, whose rows are then processed one at a time. */

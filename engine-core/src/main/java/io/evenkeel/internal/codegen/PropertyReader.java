@@ -1,20 +1,19 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.internal.codec.RecordCode;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.ClassScopedCache;
 import io.evenkeel.internal.record.Property;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /** Generated code that reads some properties of a row object without reflection. Stateless. */
 public abstract class PropertyReader {
-    /** The JVM would not compile a much longer method. */
-    private static final int MAX_PROPERTIES = 256;
+    /** Each takes a constant of the generated class. */
+    private static final int MAX_PROPERTIES = 1_024;
 
     private static final MethodType GETTER = MethodType.methodType(Object.class, Object.class);
     private static final ClassScopedCache<Optional<PropertyReader>> READERS = new ClassScopedCache<>();
@@ -31,28 +30,29 @@ public abstract class PropertyReader {
         }
         return READERS.get(
                 List.of(type, properties.stream().map(Property::name).toList()),
-                () -> properties.stream().allMatch(Property::hasPlainAccessors)
-                        ? Optional.of(generate(properties))
+                () -> properties.stream().allMatch(Property::hasPlainGetter)
+                        ? Optional.of(generate(type, properties))
                         : Optional.empty());
     }
 
-    private static PropertyReader generate(List<Property> properties) {
-        RecordCode generated = new RecordCode(PropertyReader.class);
-        generated.method("read", MethodType.methodType(void.class, Object.class, Object[].class), code -> {
-            for (int i = 0; i < properties.size(); i++) {
+    private static PropertyReader generate(Class<?> type, List<Property> properties) {
+        RecordShape shape = RecordShape.isPlain(type) || RecordShape.isPlainBean(type) ? RecordShape.of(type) : null;
+        RecordCode generated = new RecordCode(PropertyReader.class, shape == null ? List.of() : List.of(shape));
+        generated.method("read", MethodType.methodType(void.class, Object.class, Object[].class), method -> {
+            generated.repeat(method, void.class, properties.size(), (code, i) -> {
                 code.visitVarInsn(Opcodes.ALOAD, 2);
                 code.visitIntInsn(Opcodes.SIPUSH, i);
-                generated.load(code, properties.get(i).getter().asType(GETTER), MethodHandle.class);
-                code.visitVarInsn(Opcodes.ALOAD, 1);
-                code.visitMethodInsn(
-                        Opcodes.INVOKEVIRTUAL,
-                        Type.getInternalName(MethodHandle.class),
-                        "invokeExact",
-                        GETTER.toMethodDescriptorString(),
-                        false);
+                if (shape == null) {
+                    generated.invoke(
+                            code, properties.get(i).getter().asType(GETTER), () -> code.visitVarInsn(Opcodes.ALOAD, 1));
+                } else {
+                    generated.loadComponent(
+                            code, shape, shape.indexOf(properties.get(i).fieldName()), 1);
+                    RecordCode.box(code, properties.get(i).declaredClass());
+                }
                 code.visitInsn(Opcodes.AASTORE);
-            }
-            code.visitInsn(Opcodes.RETURN);
+            });
+            method.visitInsn(Opcodes.RETURN);
         });
         return (PropertyReader) generated.instance();
     }

@@ -1,16 +1,14 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.codec.TemplateClass;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
+import io.evenkeel.internal.codec.RecordCode;
+import io.evenkeel.internal.codec.RecordShape;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Calls the canonical constructor of a record class without boxing. Each record class has its own factory class, in
@@ -25,11 +23,11 @@ public abstract class RecordFactory {
     private static final ClassValue<RecordFactory> KNOWN = new ClassValue<>() {
         @Override
         protected RecordFactory computeValue(Class<?> type) {
-            return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(assembler(type)));
+            return generate(RecordShape.of(type));
         }
     };
 
-    RecordFactory() {}
+    protected RecordFactory() {}
 
     /**
      * Returns the factory of a record class.
@@ -40,32 +38,25 @@ public abstract class RecordFactory {
         return KNOWN.get(type);
     }
 
-    private static MethodHandle assembler(Class<?> type) {
-        Class<?>[] types = Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
-        MethodHandle record;
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
-            record = MethodHandles.lookup().unreflectConstructor(constructor);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be created: " + e, e);
+    private static RecordFactory generate(RecordShape shape) {
+        RecordCode generated = new RecordCode(RecordFactory.class, List.of(shape));
+        generated.method("make", MAKE, method -> {
+            generated.makeRecord(method, shape, (code, i) -> load(code, i, RecordCode.argument(shape, i)));
+            method.visitInsn(Opcodes.ARETURN);
+        });
+        return (RecordFactory) generated.instance();
+    }
+
+    private static void load(MethodVisitor code, int component, Class<?> type) {
+        int array = !type.isPrimitive() ? 2 : isDecimal(type) ? 1 : 0;
+        code.visitVarInsn(Opcodes.ALOAD, 1 + array);
+        code.visitIntInsn(Opcodes.SIPUSH, component);
+        code.visitInsn(Type.getType(MAKE.parameterType(array).componentType()).getOpcode(Opcodes.IALOAD));
+        if (!type.isPrimitive()) {
+            code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type));
+        } else if (type != long.class && type != double.class) {
+            code.visitInsn(type == float.class ? Opcodes.D2F : Opcodes.L2I);
         }
-        int[] arrays = new int[types.length];
-        for (int component = types.length - 1; component >= 0; component--) {
-            Class<?> wanted = types[component];
-            arrays[component] = !wanted.isPrimitive() ? 2 : isDecimal(wanted) ? 1 : 0;
-            MethodHandle get = MethodHandles.arrayElementGetter(MAKE.parameterType(arrays[component]));
-            get = MethodHandles.insertArguments(get, 1, component);
-            record = MethodHandles.filterArguments(
-                    record,
-                    component,
-                    MethodHandles.explicitCastArguments(get, get.type().changeReturnType(wanted)));
-        }
-        return MethodHandles.permuteArguments(
-                record.asType(record.type().changeReturnType(Object.class)), MAKE, arrays);
     }
 
     /** Returns whether a component is passed in the array of doubles. */
@@ -78,16 +69,4 @@ public abstract class RecordFactory {
      * three arrays. Characters and booleans are passed as integers.
      */
     public abstract Object make(long[] integers, double[] decimals, @Nullable Object[] objects) throws Throwable;
-
-    /** The template of which each factory class is a copy. */
-    static final class Template extends RecordFactory {
-
-        private static final MethodHandle ASSEMBLER =
-                TemplateClass.constant(MethodHandles.lookup(), 0, MethodHandle.class);
-
-        @Override
-        public Object make(long[] integers, double[] decimals, @Nullable Object[] objects) throws Throwable {
-            return (Object) ASSEMBLER.invokeExact(integers, decimals, objects);
-        }
-    }
 }

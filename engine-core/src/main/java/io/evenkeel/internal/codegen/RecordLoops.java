@@ -95,6 +95,9 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Returns the loops for the results of a function that only rearranges columns; empty if it has to be called. */
     public Optional<RecordLoops> after(SerializableFunction<Object, Object> function) {
+        if (function instanceof FormProjection known && reads().rules().eliminatesCalls()) {
+            return known.project(form()).map(this::on);
+        }
         return Optional.ofNullable(reads().of(function).part()).map(this::on);
     }
 

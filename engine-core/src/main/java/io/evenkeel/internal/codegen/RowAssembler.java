@@ -7,11 +7,13 @@ import io.evenkeel.internal.codegen.RowForm.Elements;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -40,6 +42,17 @@ public abstract class RowAssembler {
         }
     }
 
+    /** Works like {@link RecordLoops#push}, in a loop that all forms share. */
+    public final int push(Vector[] columns, int from, int to, Sink<? super Object> sink) throws Exception {
+        preload(columns);
+        for (int at = from; at < to; at++) {
+            if (!sink.accept(make(columns, at))) {
+                return ~(at + 1);
+            }
+        }
+        return to;
+    }
+
     /** Returns the value of a logical type, given its words and the value of its overflow column. */
     public static Object logical(LogicalType type, long first, long second, @Nullable Object overflow) {
         return overflow != null ? overflow : type.make(first, second);
@@ -47,7 +60,7 @@ public abstract class RowAssembler {
 
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
     public static RowAssembler of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
-        RecordCode generated = new RecordCode(RowAssembler.class);
+        RecordCode generated = new RecordCode(RowAssembler.class, form.shapes());
         generated.method("make", MAKE, code -> {
             new Writing(generated, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
@@ -57,6 +70,21 @@ public abstract class RowAssembler {
                 .filter(column -> wanted == null || wanted.get(column))
                 .toArray();
         return code;
+    }
+
+    /** Returns the number of wanted columns in each form, for {@link RecordCode#repeat}. */
+    static int[] weights(List<RowForm> forms, @Nullable BitSet wanted) {
+        int[] weights = new int[forms.size()];
+        Arrays.setAll(weights, i -> weight(forms.get(i), wanted));
+        return weights;
+    }
+
+    private static int weight(RowForm form, @Nullable BitSet wanted) {
+        BitSet columns = form.columns();
+        if (wanted != null) {
+            columns.and(wanted);
+        }
+        return columns.cardinality();
     }
 
     /** The method being generated. The vectors are local variable 1, and the position is variable 2. */
@@ -82,18 +110,42 @@ public abstract class RowAssembler {
                 load(array);
             } else {
                 Struct record = (Struct) form;
+                boolean isWide = weight(record, wanted) > RecordCode.MAX_INLINE_VALUES;
                 generated.makeRecord(
-                        code, record.shape(), i -> load(record.parts().get(i), RecordCode.argument(record.shape(), i)));
+                        code,
+                        record.shape(),
+                        (part, i) -> in(part).loadPart(
+                                        record.parts().get(i), RecordCode.argument(record.shape(), i), isWide));
             }
             if (argument != Object.class) {
                 code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(argument));
             }
         }
 
+        private Writing in(MethodVisitor other) {
+            return new Writing(generated, other, wanted, poisons);
+        }
+
+        /** A constructor takes all its arguments from one method, so those of a wide record get methods of their own. */
+        private void loadPart(RowForm part, Class<?> argument, boolean isWide) {
+            if (!isWide || part instanceof OrNull || part.parts().isEmpty()) {
+                load(part, argument);
+                return;
+            }
+            generated.callHelper(code, argument, helper -> {
+                in(helper).load(part, argument);
+                helper.visitInsn(Opcodes.ARETURN);
+            });
+        }
+
         /** Calls a method of its own, so that the JIT has a profile of the nulls in this part alone. */
         private void load(OrNull orNull) {
-            String name = generated.helper(MAKE, helper -> {
-                Writing inner = new Writing(generated, helper, wanted, poisons);
+            if (wanted != null && !wanted.get(orNull.number()) && !poisons) {
+                code.visitInsn(Opcodes.ACONST_NULL);
+                return;
+            }
+            generated.callHelper(code, Object.class, helper -> {
+                Writing inner = in(helper);
                 Label absent = new Label();
                 inner.load(new Column(orNull.number(), boolean.class), boolean.class);
                 helper.visitJumpInsn(Opcodes.IFEQ, absent);
@@ -104,10 +156,6 @@ public abstract class RowAssembler {
                 helper.visitInsn(Opcodes.ACONST_NULL);
                 helper.visitInsn(Opcodes.ARETURN);
             });
-            code.visitVarInsn(Opcodes.ALOAD, 0);
-            code.visitVarInsn(Opcodes.ALOAD, 1);
-            code.visitVarInsn(Opcodes.ILOAD, 2);
-            generated.invoke(code, name, MAKE);
         }
 
         private void load(RowForm.Logical logical) {
@@ -141,7 +189,13 @@ public abstract class RowAssembler {
         private void load(Elements array) {
             Schema schema = array.schema();
             if (schema != null) {
-                SchemaRowCode.load(generated, code, schema, array.parts(), wanted, this::load);
+                SchemaRowCode.load(
+                        generated,
+                        code,
+                        schema,
+                        array.parts(),
+                        wanted,
+                        (part, form) -> in(part).load(form, Object.class));
                 return;
             }
             Class<?> element = array.type().getComponentType();
@@ -151,12 +205,12 @@ public abstract class RowAssembler {
             } else {
                 code.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(element));
             }
-            for (int i = 0; i < array.parts().size(); i++) {
-                code.visitInsn(Opcodes.DUP);
-                code.visitIntInsn(Opcodes.SIPUSH, i);
-                load(array.parts().get(i), element);
-                code.visitInsn(Type.getType(element).getOpcode(Opcodes.IASTORE));
-            }
+            generated.repeat(code, array.type(), weights(array.parts(), wanted), (part, i) -> {
+                part.visitInsn(Opcodes.DUP);
+                part.visitIntInsn(Opcodes.SIPUSH, i);
+                in(part).load(array.parts().get(i), element);
+                part.visitInsn(Type.getType(element).getOpcode(Opcodes.IASTORE));
+            });
         }
 
         private void load(Column column, Class<?> argument) {
@@ -172,9 +226,7 @@ public abstract class RowAssembler {
                 code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(RecordCode.known(argument)));
             }
             if (isBoxed && (wanted == null || wanted.get(column.number()))) {
-                String box = Type.getInternalName(Primitives.box(type));
-                String make = '(' + Type.getDescriptor(type) + ")L" + box + ';';
-                code.visitMethodInsn(Opcodes.INVOKESTATIC, box, "valueOf", make, false);
+                RecordCode.box(code, type);
             }
         }
 

@@ -5,6 +5,8 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -112,6 +114,18 @@ public sealed interface RowForm extends InputShape {
         return all;
     }
 
+    /** Returns the classes of the records and beans that it creates. */
+    default List<RecordShape> shapes() {
+        List<RecordShape> all = new ArrayList<>();
+        if (this instanceof Struct struct) {
+            all.add(struct.shape());
+        }
+        for (RowForm part : parts()) {
+            all.addAll(part.shapes());
+        }
+        return all;
+    }
+
     /** Returns the beans that it creates. Each evaluation creates new ones, so a change to one of them is lost. */
     default Stream<RowForm> beans() {
         Stream<RowForm> inParts = parts().stream().flatMap(RowForm::beans);
@@ -211,6 +225,14 @@ public sealed interface RowForm extends InputShape {
                 columns.add(new Column(i, shape.components().get(i).type()));
             }
             return new Struct(shape, columns);
+        }
+
+        /** Returns whether it is of a row class whose properties are proven to be the values of its parts. */
+        public boolean hasPlainProperties() {
+            Class<?> type = shape.type();
+            return (RecordShape.isPlain(type) || RecordShape.isPlainBean(type))
+                    && RowClass.isRowClass(type)
+                    && RowClass.of(type).properties().stream().allMatch(Property::hasPlainGetter);
         }
 
         public static Struct pair(RowForm key, RowForm value) {

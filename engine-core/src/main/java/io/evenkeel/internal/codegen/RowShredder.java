@@ -8,6 +8,7 @@ import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.VectorWriter;
+import io.evenkeel.record.Row;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -50,16 +51,11 @@ public abstract class RowShredder {
     }
 
     static RowShredder of(RowForm form) {
-        RecordCode generated = new RecordCode(RowShredder.class);
-        generated.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
-            Label other = new Label();
-            new Writing(generated, code).check(new Part(null, null, 0), form, Object.class, other);
-            code.visitInsn(Opcodes.ICONST_1);
-            code.visitInsn(Opcodes.IRETURN);
-            branchTarget(code, other);
-            code.visitInsn(Opcodes.ICONST_0);
-            code.visitInsn(Opcodes.IRETURN);
-        });
+        RecordCode generated = new RecordCode(RowShredder.class, form.shapes());
+        generated.method(
+                "takes",
+                MethodType.methodType(boolean.class, Object.class),
+                code -> new Writing(generated, code).returnCheck(new Part(null, null, 0), form, Object.class));
         generated.method(
                 "store", MethodType.methodType(void.class, Object.class, VectorWriter[].class, int.class), code -> {
                     new Writing(generated, code).store(new Part(null, null, 0), form);
@@ -74,12 +70,18 @@ public abstract class RowShredder {
         code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
     }
 
-    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. */
+    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. The columns of a {@code Row} have no shape. */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
         void load(RecordCode generated, MethodVisitor code) {
-            if (record == null || shape == null) {
+            if (record == null) {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
+            } else if (shape == null) {
+                record.load(generated, code);
+                code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(Row.class));
+                code.visitIntInsn(Opcodes.SIPUSH, component);
+                code.visitMethodInsn(
+                        Opcodes.INVOKEVIRTUAL, Type.getInternalName(Row.class), "get", "(I)Ljava/lang/Object;", false);
             } else {
                 generated.loadComponent(code, shape, component, () -> record.load(generated, code));
             }
@@ -93,13 +95,35 @@ public abstract class RowShredder {
     /** The method being generated. The writers are local variable 2, and the position is variable 3. */
     private record Writing(RecordCode generated, MethodVisitor code) {
 
+        /** Returns whether a part has a form. */
+        void returnCheck(Part part, RowForm form, Class<?> declared) {
+            Label other = new Label();
+            check(part, form, declared, other);
+            code.visitInsn(Opcodes.ICONST_1);
+            code.visitInsn(Opcodes.IRETURN);
+            branchTarget(code, other);
+            code.visitInsn(Opcodes.ICONST_0);
+            code.visitInsn(Opcodes.IRETURN);
+        }
+
         /** Jumps to {@code other} if a part does not have a form. */
         void check(Part part, RowForm form, Class<?> declared, Label other) {
             if (form instanceof Struct record) {
                 is(part, record.shape().type(), other);
+                boolean isWide = record.columns().cardinality() > RecordCode.MAX_INLINE_VALUES;
                 for (int i = 0; i < record.parts().size(); i++) {
                     Class<?> type = record.shape().components().get(i).type();
-                    check(new Part(part, record.shape(), i), record.parts().get(i), type, other);
+                    Part inner = new Part(part, record.shape(), i);
+                    RowForm expected = record.parts().get(i);
+                    if (isWide && !expected.parts().isEmpty()) {
+                        generated.callHelper(
+                                code,
+                                boolean.class,
+                                helper -> new Writing(generated, helper).returnCheck(inner, expected, type));
+                        code.visitJumpInsn(Opcodes.IFEQ, other);
+                    } else {
+                        check(inner, expected, type, other);
+                    }
                 }
             } else if (form instanceof OrNull orNull) {
                 Label end = new Label();
@@ -150,9 +174,21 @@ public abstract class RowShredder {
 
         void store(Part part, RowForm form) {
             if (form instanceof Struct record) {
-                for (int i = 0; i < record.parts().size(); i++) {
-                    store(new Part(part, record.shape(), i), record.parts().get(i));
-                }
+                generated.repeat(
+                        code,
+                        void.class,
+                        RowAssembler.weights(record.parts(), null),
+                        (step, i) -> new Writing(generated, step)
+                                .store(
+                                        new Part(part, record.shape(), i),
+                                        record.parts().get(i)));
+            } else if (form instanceof RowForm.Elements row && row.schema() != null) {
+                generated.repeat(
+                        code,
+                        void.class,
+                        RowAssembler.weights(row.parts(), null),
+                        (step, i) -> new Writing(generated, step)
+                                .store(new Part(part, null, i), row.parts().get(i)));
             } else if (form instanceof OrNull orNull) {
                 Label nothing = new Label();
                 Label end = new Label();
@@ -178,8 +214,13 @@ public abstract class RowShredder {
 
         /** Clears the words of a missing part, since vectors are reused. */
         private void putNothing(RowForm form) {
-            form.columns().stream()
-                    .forEach(column -> put(new Column(column, long.class), () -> code.visitInsn(Opcodes.LCONST_0)));
+            int[] columns = form.columns().stream().toArray();
+            generated.repeat(
+                    code,
+                    void.class,
+                    columns.length,
+                    (step, i) -> new Writing(generated, step)
+                            .put(new Column(columns[i], long.class), () -> step.visitInsn(Opcodes.LCONST_0)));
         }
 
         private void put(Part part, RowForm.Logical logical) {

@@ -63,7 +63,7 @@ public final class SchemaRowCode {
             Schema schema,
             List<RowForm> parts,
             @Nullable BitSet wanted,
-            BiConsumer<RowForm, Class<?>> loader) {
+            BiConsumer<MethodVisitor, RowForm> loader) {
         List<Integer> read = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             BitSet columns = parts.get(i).columns();
@@ -76,17 +76,19 @@ public final class SchemaRowCode {
         generated.load(code, schema, Schema.class);
         code.visitIntInsn(Opcodes.SIPUSH, parts.size());
         code.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(Object.class));
-        for (int i : read) {
-            code.visitInsn(Opcodes.DUP);
-            code.visitIntInsn(Opcodes.SIPUSH, i);
-            loader.accept(parts.get(i), Object.class);
+        int[] weights = RowAssembler.weights(read.stream().map(parts::get).toList(), wanted);
+        generated.repeat(code, Object[].class, weights, (step, index) -> {
+            int i = read.get(index);
+            step.visitInsn(Opcodes.DUP);
+            step.visitIntInsn(Opcodes.SIPUSH, i);
+            loader.accept(step, parts.get(i));
             if (!hasType(parts.get(i), schema.column(i).type())) {
-                generated.load(code, schema.column(i), Schema.Column.class);
-                code.visitMethodInsn(
+                generated.load(step, schema.column(i), Schema.Column.class);
+                step.visitMethodInsn(
                         Opcodes.INVOKESTATIC, Type.getInternalName(SchemaRowCode.class), "converted", CONVERTED, false);
             }
-            code.visitInsn(Opcodes.AASTORE);
-        }
+            step.visitInsn(Opcodes.AASTORE);
+        });
         generated.load(code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
         code.visitMethodInsn(
                 Opcodes.INVOKEVIRTUAL,
@@ -107,7 +109,7 @@ public final class SchemaRowCode {
     }
 
     private static Object index(Schema schema, List<Integer> columns) {
-        RecordCode generated = new RecordCode(ColumnIndex.class);
+        RecordCode generated = new RecordCode(ColumnIndex.class, List.of());
         generated.method("of", MethodType.methodType(int.class, String.class), code -> {
             for (int column : columns) {
                 Label other = new Label();

@@ -9,6 +9,7 @@ import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Struct;
+import io.evenkeel.record.ColumnType;
 import java.io.Externalizable;
 import java.io.Serializable;
 import java.lang.reflect.Field;
@@ -97,8 +98,18 @@ final class Fields {
             return JdkCalls.IMMUTABLE_COLLECTION;
         } else if (JdkCalls.CONSTANT_HOLDERS.contains(field.getDeclaringClass())) {
             return JdkCalls.STANDARD_CONSTANT;
+        } else if (field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
+            return columnType(field);
         }
         return new Computed(type);
+    }
+
+    private static Value columnType(Field constant) {
+        try {
+            return new Captured(constant.get(null));
+        } catch (IllegalAccessException e) {
+            return new Computed(ColumnType.class);
+        }
     }
 
     /** The driver and the executors analyse different copies of a function, which must have the same behaviour. */

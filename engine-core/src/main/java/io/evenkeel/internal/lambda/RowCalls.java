@@ -95,7 +95,11 @@ final class RowCalls {
         String newName = renames ? constant(arguments.get(2), String.class) : column;
         return column == null || newName == null
                 ? null
-                : new Value.ChangedRow(arguments.get(0), newName, renames ? column : null);
+                : new Value.ChangedRow(
+                        arguments.get(0),
+                        newName,
+                        renames ? column : null,
+                        arguments.size() == 4 ? arguments.get(2) : null);
     }
 
     private static <T> @Nullable T constant(Value value, Class<T> type) {

@@ -96,8 +96,13 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
      * A {@code Row} that has the values of another one, except in one column.
      *
      * @param former the name that the column has in the other row; null if its value is new, and already counts as read
+     * @param columnType the argument that sets the type of the column; null if it keeps its type
      */
-    record ChangedRow(Value row, String column, @Nullable String former) implements Value {
+    record ChangedRow(
+            Value row,
+            String column,
+            @Nullable String former,
+            @Nullable Value columnType) implements Value {
         @Override
         public Class<?> type() {
             return Row.class;

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -22,6 +23,18 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Reads the bytecode of the constructors and accessors of row classes. Stateless. */
 final class MethodCode {
 
+    /** A class with many properties is read several times for each. */
+    private static final ClassValue<Optional<ClassReader>> FILES = new ClassValue<>() {
+        @Override
+        protected Optional<ClassReader> computeValue(Class<?> type) {
+            try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
+                return file == null ? Optional.empty() : Optional.of(new ClassReader(file));
+            } catch (IOException | IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        }
+    };
+
     private MethodCode() {}
 
     /** Passes the instructions of a method to a visitor; false if the class file cannot be read. */
@@ -33,14 +46,26 @@ final class MethodCode {
                 return ownName.equals(name) && ownDescriptor.equals(descriptor) ? visitor : null;
             }
         };
-        try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            if (file != null) {
-                new ClassReader(file).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-            }
-            return file != null;
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
-        }
+        Optional<ClassReader> file = FILES.get(type);
+        file.ifPresent(reader -> reader.accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
+        return file.isPresent();
+    }
+
+    /** Returns whether a getter loads a field of its object, of its own result type, and does nothing but return it. */
+    static boolean onlyReturns(Method getter, String field) {
+        AbstractInsnNode[] code = instructions(getter);
+        return code.length == 3
+                && code[0] instanceof VarInsnNode
+                && code[1] instanceof FieldInsnNode load
+                && load.getOpcode() == Opcodes.GETFIELD
+                && load.name.equals(field)
+                && load.desc.equals(Type.getDescriptor(getter.getReturnType()));
+    }
+
+    private static AbstractInsnNode[] instructions(Method method) {
+        MethodNode node = new MethodNode();
+        visit(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method), node);
+        return node.instructions.toArray();
     }
 
     /** Returns whether a method uses one field, computes nothing, and calls nothing but null checks. */
@@ -55,9 +80,7 @@ final class MethodCode {
 
     /** Returns whether a setter stores its argument in a field and does nothing else, except that it may return its object. */
     static boolean onlyAssigns(Method setter, Field field) {
-        MethodNode method = new MethodNode();
-        visit(setter.getDeclaringClass(), setter.getName(), Type.getMethodDescriptor(setter), method);
-        AbstractInsnNode[] code = method.instructions.toArray();
+        AbstractInsnNode[] code = instructions(setter);
         return (code.length == 4 || (code.length == 5 && code[3] instanceof VarInsnNode))
                 && code[0] instanceof VarInsnNode owner
                 && owner.var == 0

@@ -44,6 +44,9 @@ public final class Property {
     /** The nested classes that were asked for; null if it needs no {@link DeclaredValue}. Generic ones are slow to describe. */
     private final @Nullable Map<ValueType.Row, RowClass> nestedClasses;
 
+    /** Computed on first use. */
+    private volatile @Nullable Boolean hasPlainGetter;
+
     /** How a property is accessed. It has a field or a getter; all members are accessible. */
     record Members(
             @Nullable Field field,
@@ -161,14 +164,33 @@ public final class Property {
                         .map(declared -> new DecimalType(declared.precision(), declared.scale()));
     }
 
-    /** Returns whether its accessors are proven to pass values on unchanged. Reads the class file. */
+    /** Returns the name of the field that holds it, if it has a {@linkplain #hasPlainGetter plain getter}. */
+    public String fieldName() {
+        return members == null || members.field() == null
+                ? name
+                : members.field().getName();
+    }
+
+    /** Returns whether its value is proven to be that of its field, so that a column of the field can replace calls of the getter. */
+    public boolean hasPlainGetter() {
+        Boolean known = hasPlainGetter;
+        if (known == null) {
+            known = members == null
+                    || members.getter() == null
+                    || MethodCode.onlyReturns(members.getter(), fieldName());
+            hasPlainGetter = known;
+        }
+        return known;
+    }
+
+    /** Returns whether its accessors use only its field, and compute nothing. They may check the value, or replace it by a literal. */
     public boolean hasPlainAccessors() {
         if (members == null) {
             return true;
         }
-        String field = members.field() == null ? name : members.field().getName();
+
         return Stream.concat(Stream.ofNullable(members.getter()), Stream.ofNullable(members.setter()))
-                .allMatch(accessor -> MethodCode.onlyAccesses(accessor, field));
+                .allMatch(accessor -> MethodCode.onlyAccesses(accessor, fieldName()));
     }
 
     Members members() {

@@ -104,7 +104,7 @@ public final class ScalarConversions {
     /** Returns the elements of an array of any class. */
     public static List<@Nullable Object> elementsOf(Object array) {
         return IntStream.range(0, Array.getLength(array))
-                .<@Nullable Object>mapToObj(i -> Array.get(array, i))
+                .<@Nullable Object>mapToObj(i -> ArrayElements.get(array, i))
                 .toList();
     }
 }

@@ -8,12 +8,12 @@ import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,9 +188,7 @@ public sealed interface TableLayout extends Serializable {
 
         @Override
         public void addValues(@Nullable Object row, List<@Nullable Object> into) {
-            if (row instanceof Record
-                    && !(row instanceof Map<?, ?> || row instanceof List<?>)
-                    && addInOrder(row, into)) {
+            if (row != null && addInOrder(row, into)) {
                 return;
             }
             Map<String, @Nullable Object> parts =
@@ -204,20 +202,33 @@ public sealed interface TableLayout extends Serializable {
             }
         }
 
-        /** Adds the properties of a record without looking them up. Returns false unless they are the columns, in order. */
+        /** Adds the values of a {@link Row} or a record without looking them up. Returns false unless they are the columns, in order. */
         private boolean addInOrder(Object row, List<@Nullable Object> into) {
+            if (row instanceof Row values
+                    && hasNames(
+                            values.schema().size(),
+                            i -> values.schema().column(i).name())) {
+                into.addAll(values.values());
+                return true;
+            } else if (!(row instanceof Record) || row instanceof Map<?, ?> || row instanceof List<?>) {
+                return false;
+            }
             List<Property> properties = RowClass.of(row.getClass()).properties();
-            Iterator<String> names = types.keySet().iterator();
-            for (Property property : properties) {
-                if (!names.hasNext() || !names.next().equals(property.column())) {
+            boolean matches = hasNames(properties.size(), i -> properties.get(i).column());
+            for (int i = 0; matches && i < properties.size(); i++) {
+                into.add(properties.get(i).getForColumn(row));
+            }
+            return matches;
+        }
+
+        private boolean hasNames(int count, IntFunction<String> names) {
+            int index = 0;
+            for (String name : types.keySet()) {
+                if (index == count || !name.equals(names.apply(index++))) {
                     return false;
                 }
             }
-            if (names.hasNext()) {
-                return false;
-            }
-            properties.forEach(property -> into.add(property.getForColumn(row)));
-            return true;
+            return index == count;
         }
     }
 }

@@ -198,7 +198,7 @@ public record TypeMapping(
         Function<Object, @Nullable Object> toList = array -> {
             List<@Nullable Object> list = new ArrayList<>(Array.getLength(array));
             for (int i = 0; i < Array.getLength(array); i++) {
-                list.add(element.toStored(Array.get(array, i)));
+                list.add(element.toStored(ArrayElements.get(array, i)));
             }
             return list;
         };
@@ -209,7 +209,7 @@ public record TypeMapping(
                 if (list.get(i) == null && element.declaredClass.isPrimitive()) {
                     throw new IllegalArgumentException("element " + i + " is null; declare an array of the boxed type");
                 }
-                Array.set(array, i, element.fromStored(list.get(i)));
+                ArrayElements.set(array, i, element.fromStored(list.get(i)));
             }
             return array;
         };

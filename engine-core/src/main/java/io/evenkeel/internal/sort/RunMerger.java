@@ -136,7 +136,8 @@ final class RunMerger implements BatchSource {
             run.segment = nextSegment++;
         }
         int count = 0;
-        for (boolean isFull = false; !isFull && count < Batch.MAX_ROWS && runs[tree[0]].size > 0; count++) {
+        int maxRows = Batch.maxRows(output.columns());
+        for (boolean isFull = false; !isFull && count < maxRows && runs[tree[0]].size > 0; count++) {
             Run run = runs[tree[0]];
             segments[count] = run.segment;
             offsets[count] = run.position - run.from;

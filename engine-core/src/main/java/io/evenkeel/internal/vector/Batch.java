@@ -439,7 +439,12 @@ public final class Batch {
         for (Leaf leaf : leaves) {
             longest += leaf.column().longestValue();
         }
-        return rowsAtATime(longest);
+        return Math.min(rowsAtATime(longest), maxRows(leaves.length));
+    }
+
+    /** Returns the most rows of a batch with this many columns, such that their words take at most 8 MB. */
+    public static int maxRows(int columns) {
+        return Math.min(MAX_ROWS, 2 * MAX_BYTES / Long.BYTES / Math.max(1, columns));
     }
 
     public static int rowsAtATime(long longest) {

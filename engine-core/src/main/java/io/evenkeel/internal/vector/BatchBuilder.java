@@ -37,6 +37,7 @@ public final class BatchBuilder {
     private @Nullable ColumnWriter writer;
 
     private boolean checksEachKey;
+    private int maxRows = Batch.MAX_ROWS;
     private int size;
     private long bytes;
 
@@ -123,6 +124,7 @@ public final class BatchBuilder {
     /** Sets the row type of an empty builder. */
     void begin(RowType type) {
         batch = new Batch(type);
+        maxRows = Batch.maxRows(type.columns());
         writer = ColumnWriter.of(batch);
         checksEachKey = checksEquality && type.mayHoldObjects();
         clear();
@@ -149,7 +151,7 @@ public final class BatchBuilder {
 
     /** Returns whether the caller should consume the batch before it adds more rows. */
     public boolean isFull() {
-        return size >= Batch.MAX_ROWS || bytes >= MAX_BYTES;
+        return size >= maxRows || bytes >= MAX_BYTES;
     }
 
     /** Returns the rows added since the last {@link #clear}. The batch is read-only, and valid until the builder changes. */

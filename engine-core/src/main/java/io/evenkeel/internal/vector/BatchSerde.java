@@ -76,7 +76,7 @@ public final class BatchSerde {
             count = in.remaining() == 0 ? -1 : in.array()[in.position()]; // a small count is one byte
             if (count < 0
                     || count >= MIN_COLUMNAR_ROWS
-                    || into.size() + count > Batch.MAX_ROWS
+                    || into.size() + count > Batch.maxRows(into.columns())
                     || in.position() - start > Batch.MAX_BYTES) {
                 into.settle();
                 return;

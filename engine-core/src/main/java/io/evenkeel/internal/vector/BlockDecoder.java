@@ -50,7 +50,9 @@ final class BlockDecoder {
             cursors[blocks] = block.position();
             longestRow = Math.max(longestRow, skipBlock(rows, like));
             int total = firstRows[blocks] + rows;
-            if (blocks > 0 && (block.position() - start > MAX_JOINED_BYTES || total > Batch.rowsAtATime(longestRow))) {
+            if (blocks > 0
+                    && (block.position() - start > MAX_JOINED_BYTES
+                            || total > Math.min(Batch.rowsAtATime(longestRow), Batch.maxRows(like.columns())))) {
                 break;
             }
             length = block.position() - start;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
 import java.lang.invoke.MethodType;
+import java.util.List;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -32,11 +33,11 @@ public abstract class RecordSplitter {
     public abstract long split(Object record, ColumnWriter[] writers, int position);
 
     private static RecordSplitter generate(RecordShape shape) {
-        RecordCode generated = new RecordCode(RecordSplitter.class);
+        RecordCode generated = new RecordCode(RecordSplitter.class, List.of(shape));
         MethodType split = MethodType.methodType(long.class, Object.class, ColumnWriter[].class, int.class);
-        generated.method("split", split, code -> {
-            code.visitInsn(Opcodes.LCONST_0);
-            for (int i = 0; i < shape.components().size(); i++) {
+        generated.method("split", split, method -> {
+            method.visitInsn(Opcodes.LCONST_0);
+            generated.repeat(method, long.class, shape.components().size(), (code, i) -> {
                 Class<?> type = shape.components().get(i).type();
                 code.visitVarInsn(Opcodes.ALOAD, 2);
                 code.visitLdcInsn(i);
@@ -51,8 +52,8 @@ public abstract class RecordSplitter {
                     code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, WRITER, "write", "(Ljava/lang/Object;I)J", false);
                     code.visitInsn(Opcodes.LADD);
                 }
-            }
-            code.visitInsn(Opcodes.LRETURN);
+            });
+            method.visitInsn(Opcodes.LRETURN);
         });
         return (RecordSplitter) generated.instance();
     }

@@ -149,7 +149,7 @@ public final class RowContainer {
         for (Column column : columns) {
             longest += column.values == null ? 0 : column.values.longest();
         }
-        return Batch.rowsAtATime(longest);
+        return Math.min(Batch.rowsAtATime(longest), Batch.maxRows(columns.length));
     }
 
     /** Replaces the rows of a batch with those at the given positions. The batch does not refer to any page afterwards. */

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.format.file.FieldValues;
+import io.evenkeel.internal.format.text.WordText;
 import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.internal.record.ScalarText;
 import io.evenkeel.internal.record.ScalarType;
@@ -108,12 +110,16 @@ record StoredScalar(
     }
 
     private static StoredScalar strings() {
-        return binaries(
-                LogicalTypeAnnotation.stringType(),
-                value -> Utf8.encode(
-                        value instanceof String text
-                                ? text
-                                : ScalarText.of(value).orElseThrow()));
+        ByteWriter formatted = new ByteWriter(0);
+        return binaries(LogicalTypeAnnotation.stringType(), value -> {
+            if (value instanceof String text) {
+                return Utf8.encode(text);
+            }
+            formatted.reset();
+            return WordText.append(value, formatted)
+                    ? formatted.toByteArray()
+                    : Utf8.encode(ScalarText.of(value).orElseThrow());
+        });
     }
 
     private static StoredScalar binaries(@Nullable LogicalTypeAnnotation meaning, Function<Object, byte[]> encoding) {

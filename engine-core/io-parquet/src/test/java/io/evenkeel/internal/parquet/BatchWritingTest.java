@@ -12,8 +12,10 @@ import io.evenkeel.internal.format.file.RowFormat;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.format.json.JsonFormat;
+import io.evenkeel.internal.format.json.JsonText;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.parquet.ParquetCompression;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -314,6 +317,94 @@ class BatchWritingTest {
                 .repartition(1);
         assertThatThrownBy(() -> save(rows, new JsonFormat<>(Malformed.REFUSE), true))
                 .hasMessageContaining("row 1234 of the partition");
+    }
+
+    record Defaulted(long id, @Nullable String text, boolean flag) {
+        @Override
+        public String text() {
+            return text == null ? "none" : text;
+        }
+
+        @Override
+        public boolean flag() {
+            return !flag;
+        }
+    }
+
+    @Test
+    void anAccessorThatOnlyBranchesIsCalled() throws IOException {
+        Dataset<Defaulted> rows = session.range(0, 2_000)
+                .map(id -> new Defaulted(id, id % 2 == 0 ? null : "none", false))
+                .repartition(1);
+        Path output = directory.resolve("defaults");
+        rows.writeCsv(output.toString()).partitionBy("text").saveRecords(Defaulted.class);
+        assertThat(files(output).keySet()).allMatch(file -> file.startsWith("text=none"));
+        rows.writeJson(output.toString()).overwrite(true).save();
+        assertThat(String.join("", files(output).values()).lines())
+                .hasSize(2_000)
+                .allMatch(line -> line.endsWith("\"text\":\"none\",\"flag\":true}"));
+    }
+
+    record Nested(
+            @Nullable Nested next,
+            Mixed row,
+            List<Mixed> rows,
+            Map<String, List<Double>> byName,
+            Map<Integer, String> byNumber) {}
+
+    @Test
+    void jsonIsThatOfTheGenerator() throws IOException {
+        List<Nested> all = new ArrayList<>();
+        for (Mixed row : rows(3, 600)) {
+            Nested next = all.size() % 50 < 39 ? null : all.get(all.size() - 1);
+            all.add(new Nested(
+                    next,
+                    row,
+                    row.flag() ? List.of() : List.of(row, row),
+                    Map.of(row.text() + "\u0001", List.of(row.real(), 1e-9)),
+                    Map.of(1, "a")));
+        }
+        for (boolean inColumns : List.of(true, false)) {
+            Path output = save(session.of(all).repartition(1), new JsonFormat<Nested>(Malformed.REFUSE), inColumns);
+            assertThat(session.textFile(output.toString()).collect().stream()
+                            .sorted()
+                            .toList())
+                    .isEqualTo(all.stream().map(JsonText::of).sorted().toList());
+        }
+    }
+
+    @Test
+    void timeFormatsAndAnyFirstColumnGiveTheSameBytes() throws IOException {
+        Dataset<Mixed> rows = session.of(rows(4, 700)).repartition(1);
+        List<String> names = RecordColumns.of(Mixed.class).names();
+        for (int first = 0; first < names.size(); first++) {
+            TimeFormats times = first % 2 == 0
+                    ? TimeFormats.NONE.withDates("d,M,y")
+                    : TimeFormats.NONE.withZone(ZoneOffset.ofHours(2));
+            RowFormat<Mixed> format = CsvFormat.ofRecords(
+                    Mixed.class,
+                    List.copyOf(names.subList(0, first)),
+                    new CsvWriteOptions(',', true, StandardCharsets.UTF_8, Malformed.REPLACE, first > 0, false, times));
+            assertThat(files(save(rows, format, true))).isEqualTo(files(save(rows, format, false)));
+        }
+    }
+
+    record Plain(long id, @Nullable String text, @Nullable LocalDate day) {}
+
+    @Test
+    void conversionsAndChangesOfRowsStayInColumns() throws IOException {
+        Dataset<Plain> records = session.of(rows(5, 900))
+                .map(row -> new Plain(row.id(), row.text(), row.day()))
+                .repartition(1);
+        Dataset<Row> rows = records.toRows();
+        Dataset<Row> changed =
+                rows.map(row -> row.with("half", ColumnType.DOUBLE, (double) (row.getLong("id") % 100) / 2)
+                        .with("text", row.isNull("day") ? null : row.getString("text") + "!")
+                        .rename("id", "key"));
+        for (Dataset<Row> each : List.of(rows, changed, records.keyBy(Plain::id).toRows())) {
+            RowFormat<Row> format = new JsonFormat<>(Malformed.REFUSE);
+            assertThat(files(save(each, format, true))).isEqualTo(files(save(each, format, false)));
+        }
     }
 
     record Note(String text) {}

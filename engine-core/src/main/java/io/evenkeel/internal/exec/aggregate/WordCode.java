@@ -59,9 +59,9 @@ public abstract class WordCode {
     }
 
     private static WordCode define(RecordShape shape, WordLayout layout) {
-        RecordCode made = new RecordCode(WordCode.class);
+        RecordCode made = new RecordCode(WordCode.class, List.of(shape));
         made.method("make", MAKE, code -> {
-            made.makeRecord(code, shape, i -> load(made, code, shape, layout, i));
+            made.makeRecord(code, shape, (part, i) -> load(made, part, shape, layout, i));
             code.visitInsn(Opcodes.ARETURN);
         });
         made.method("store", STORE, code -> {

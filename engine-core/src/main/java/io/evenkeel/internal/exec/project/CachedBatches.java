@@ -43,6 +43,7 @@ public final class CachedBatches {
     private VectorWriter[] writers = {};
 
     private List<VectorWriter> withDictionaries = List.of();
+    private int maxRows;
     private int size;
     private long completedBytes;
 
@@ -89,7 +90,7 @@ public final class CachedBatches {
     @SuppressWarnings("NullAway") // the form accepts the row, even a null
     private void store(@Nullable Object row) {
         loops.store().store(row, writers, size++);
-        if (size == Batch.MAX_ROWS) {
+        if (size == maxRows) {
             pack();
         }
     }
@@ -117,7 +118,7 @@ public final class CachedBatches {
 
     private void copy(Vector[] columns, int[] positions, int rows) {
         for (int done = 0; done < rows; ) {
-            int count = Math.min(rows - done, Batch.MAX_ROWS - size);
+            int count = Math.min(rows - done, maxRows - size);
             for (int column = 0; column < writers.length; column++) {
                 if (writers[column] != null) {
                     picked.pick(columns[column], positions, done, done + count);
@@ -126,7 +127,7 @@ public final class CachedBatches {
             }
             done += count;
             size += count;
-            if (size == Batch.MAX_ROWS) {
+            if (size == maxRows) {
                 pack();
             }
         }
@@ -142,6 +143,7 @@ public final class CachedBatches {
         Class<?>[] types = next.form().types();
         loops = next;
         writers = new VectorWriter[types.length];
+        maxRows = Batch.maxRows(next.form().columns().cardinality());
         withDictionaries = new ArrayList<>();
         for (int column = 0; column < types.length; column++) {
             if (types[column] != null) {

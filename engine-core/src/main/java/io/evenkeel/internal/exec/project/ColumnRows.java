@@ -36,6 +36,9 @@ public final class ColumnRows {
     /** The pages of this many rows stay in the TLB until the rows are created. */
     private static final int PREFETCHED_ROWS = 128;
 
+    /** For fewer unread columns, reading their zeros costs less than code that leaves them out. */
+    private static final int MIN_SKIPPED_COLUMNS = 24;
+
     /** Creates the rows as their source has them. */
     private final RecordLoops source;
 
@@ -173,9 +176,14 @@ public final class ColumnRows {
 
     /** Passes the rows of a source to a sink one at a time. Takes and returns a position as {@link #offer} does. */
     public int pushEach(int position, Sink<? super Object> sink) throws Exception {
+        RowAssembler pruned = known != null && columns.length - known.cardinality() >= MIN_SKIPPED_COLUMNS
+                ? source.assembler(known)
+                : null;
         int reached = position;
         while (reached >= 0 && reached < end) {
-            reached = source.push(columns, reached, prefetch(reached), sink);
+            reached = pruned == null
+                    ? source.push(columns, reached, prefetch(reached), sink)
+                    : pruned.push(columns, reached, prefetch(reached), sink);
         }
         return reached;
     }

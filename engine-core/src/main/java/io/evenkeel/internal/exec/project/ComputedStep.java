@@ -32,8 +32,10 @@ final class ComputedStep {
     private @Nullable MemoizedColumns memo;
 
     private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions, boolean allowsStrings) {
-        this.computesEachRow =
-                computed.areNumbers() || (allowsStrings && computed.rows().form() instanceof RowForm.Struct);
+        this.computesEachRow = computed.areNumbers()
+                || (allowsStrings
+                        && (computed.rows().form() instanceof RowForm.Struct
+                                || computed.rows().form() instanceof RowForm.Elements));
         this.memo = MemoizedColumns.of(rows, computed).orElse(null);
         this.computed = computed;
         this.conditions = conditions;

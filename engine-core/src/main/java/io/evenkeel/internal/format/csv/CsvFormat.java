@@ -4,6 +4,7 @@ import io.evenkeel.internal.format.file.RowFormat;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.text.LineWriter;
 import io.evenkeel.internal.format.text.TextCharsets;
+import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
@@ -23,6 +24,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
 
     private final @Nullable RowClass type;
     private final FieldReader<T> fields;
+    private final TimeFormats times;
     private final CsvQuoting quoting;
     private final boolean header;
     private final String charsetName;
@@ -31,6 +33,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
     private CsvFormat(
             @Nullable RowClass type,
             FieldReader<T> fields,
+            TimeFormats times,
             CsvQuoting quoting,
             boolean header,
             String charsetName,
@@ -38,6 +41,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
         TextCharsets.requireWritable(Charset.forName(charsetName));
         this.type = type;
         this.fields = fields;
+        this.times = times;
         this.quoting = quoting;
         this.header = header;
         this.charsetName = charsetName;
@@ -63,7 +67,8 @@ public final class CsvFormat<T> implements RowFormat<T> {
     private static <T> CsvFormat<T> of(@Nullable RowClass type, FieldReader<T> fields, CsvWriteOptions look) {
         return new CsvFormat<>(
                 type,
-                look.times().isDefault() ? fields : new FieldReader.Formatted<>(fields, look.times()),
+                fields,
+                look.times(),
                 new CsvQuoting(look.separator(), look.isSparkCompatible(), look.isSpreadsheetSafe()),
                 look.header(),
                 look.charset().name(),
@@ -88,7 +93,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
     @Override
     public RowWriter<T> open(OutputStream target, TaskContext context) throws IOException {
         LineWriter lines = new LineWriter(target, Charset.forName(charsetName), malformed);
-        CsvRowWriter<T> rows = new CsvRowWriter<>(lines, fields, quoting);
+        CsvRowWriter<T> rows = new CsvRowWriter<>(lines, fields, times, quoting);
         if (header) {
             rows.writeHeader();
         }

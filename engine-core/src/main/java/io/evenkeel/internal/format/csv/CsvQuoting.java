@@ -1,6 +1,8 @@
 package io.evenkeel.internal.format.csv;
 
+import io.evenkeel.internal.format.text.ByteEscapes;
 import java.io.Serializable;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -27,13 +29,12 @@ record CsvQuoting(char separator, boolean isSparkCompatible, boolean isSpreadshe
         return !isSpreadsheetSafe && ",;|\t".indexOf(separator) >= 0;
     }
 
-    /** Returns the bytes for which a field may need quotes, if the quoting {@link #isSimple}. */
-    boolean[] specialBytes() {
-        boolean[] isSpecial = new boolean[1 << Byte.SIZE];
-        for (int special : new int[] {separator, '"', '\n', '\r', '\\', BYTE_ORDER_MARK_START}) {
-            isSpecial[special] = true;
-        }
-        return isSpecial;
+    /** Returns the bytes for which a field may need quotes, if the quoting {@link #isSimple}. Those with a replacement always do. */
+    ByteEscapes specialBytes() {
+        String special = separator + "\"\n\r\\" + (char) BYTE_ORDER_MARK_START;
+        return new ByteEscapes(
+                value -> special.indexOf(value) >= 0,
+                Map.of(separator, String.valueOf(separator), '"', isSparkCompatible ? "\\\"" : "\"\""));
     }
 
     /** Returns a field, in quotes if it could not be read back without them, or if the caller forces them. */

@@ -8,7 +8,9 @@ import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.file.SelectedRows;
+import io.evenkeel.internal.format.text.ByteEscapes;
 import io.evenkeel.internal.format.text.LineWriter;
+import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.WordText;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.ScalarText;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lines of one CSV file. Values in columns that need no quotes are copied or formatted as bytes. Confined to the task's thread. */
+/** Writes the lines of one CSV file. Most values in columns are copied or formatted as bytes. Confined to the task's thread. */
 final class CsvRowWriter<T> implements RowWriter<T> {
     private final LineWriter lines;
     private final List<String> columns;
@@ -29,8 +31,13 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     private final List<FieldValues> values;
     private final CsvQuoting quoting;
 
-    private final boolean[] specialBytes;
+    private final TimeFormats times;
+    private final ByteEscapes specialBytes;
     private final ByteWriter line = new ByteWriter(0);
+
+    /** Whether the first column name lacks the characters of which each date, time and UUID has one. */
+    private final boolean isFirstNameWord;
+
     private long rows;
 
     /** False while the header is written. */
@@ -39,13 +46,15 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     /** Whether the line has only nulls and blank values so far. */
     private boolean isFirstValue = true;
 
-    CsvRowWriter(LineWriter lines, FieldReader<T> reader, CsvQuoting quoting) {
+    CsvRowWriter(LineWriter lines, FieldReader<T> reader, TimeFormats times, CsvQuoting quoting) {
+        this.times = times;
         this.lines = lines;
         this.columns = reader.columns();
         this.fields = reader.open();
         this.properties = quoting.isSimple() ? reader.properties() : List.of();
         this.values = properties.stream().map(FieldValues::new).toList();
         this.quoting = quoting;
+        this.isFirstNameWord = columns.stream().limit(1).noneMatch(name -> name.contains("-") || name.contains(":"));
 
         this.specialBytes = quoting.specialBytes();
     }
@@ -104,18 +113,41 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         ScalarType type = column.wordType();
         if (type == null || column.isNull(row)) {
             return type != null;
-        } else if (isFirstValue && !WordText.isNumber(type)) {
+        } else if (!times.keeps(type) || (isFirstValue && !WordText.isNumber(type) && !startsSafely(column, row))) {
             return false;
         }
         Dictionary strings = column.strings();
         int id = (int) column.first(row);
         boolean isDone = strings == null
                 ? WordText.append(type, column.first(row), column.second(row), line)
-                : strings.length(id) > 0
-                        && strings.array()[strings.start(id)] != ' '
-                        && WordText.appendPlain(strings, id, specialBytes, line);
+                : appendString(strings.array(), strings.start(id), strings.length(id));
         isFirstValue &= !isDone;
         return isDone;
+    }
+
+    /** Returns whether the first value of a row shows that it is not blank, a comment, a total or a copy of the header. */
+    private boolean startsSafely(FieldValues column, int row) {
+        Dictionary strings = column.strings();
+        if (strings == null) {
+            return isFirstNameWord && column.wordType() != ScalarType.BOOLEAN;
+        }
+        int id = (int) column.first(row);
+        int first = strings.length(id) == 0 ? 0 : strings.array()[strings.start(id)];
+        return columns.size() > 1
+                && rows > 0
+                && first > '#'
+                && !TableEnd.mayStartTotal((char) first)
+                && columns.get(0).indexOf(first) != 0;
+    }
+
+    private boolean appendString(byte[] bytes, int start, int length) {
+        if (length == 0 || bytes[start] == ' ') {
+            return false;
+        } else if (!specialBytes.isPlain(bytes, start, start + length)) {
+            return specialBytes.appendQuoted(bytes, start, start + length, line);
+        }
+        line.writeBytes(bytes, start, length);
+        return true;
     }
 
     private void startField(int column) {
@@ -131,10 +163,11 @@ final class CsvRowWriter<T> implements RowWriter<T> {
     }
 
     private void append(@Nullable Object given, int column) {
-        Object value = given instanceof String || given instanceof Number ? given : TypeMapping.storedForm(given);
-        if (value == null) {
+        Object stored = given instanceof String || given instanceof Number ? given : TypeMapping.storedForm(given);
+        if (stored == null) {
             return;
         }
+        Object value = times.format(stored);
         boolean mayBePlain =
                 quoting.isSimple() && !(value instanceof String) && (!isFirstValue || value instanceof Number);
         if (mayBePlain && WordText.append(value, line)) {

@@ -3,11 +3,9 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.file.ObjectFields;
-import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
-import io.evenkeel.internal.record.TypeMapping;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
@@ -113,24 +111,6 @@ sealed interface FieldReader<T> extends Serializable {
                 }
                 return values;
             };
-        }
-    }
-
-    /** The fields of another one, with dates and timestamps in other formats than ISO 8601. */
-    record Formatted<T>(FieldReader<T> fields, TimeFormats times) implements FieldReader<T> {
-
-        @Override
-        public List<String> columns() {
-            return fields.columns();
-        }
-
-        @Override
-        public Opened<T> open() {
-            Opened<T> opened = fields.open();
-            return row -> Arrays.stream(opened.read(row))
-                    .map(TypeMapping::storedForm)
-                    .map(value -> value == null ? null : times.format(value))
-                    .toArray();
         }
     }
 

@@ -227,13 +227,16 @@ final class TableEnd {
     /** Returns whether a row's first value may label it as a total. */
     static boolean isTotalTitle(String text) {
         // The writer asks for every row, so most strings are rejected without allocating.
-        if (!text.isEmpty()
-                && text.charAt(0) > ' '
-                && TOTAL_INITIALS.indexOf(Character.toLowerCase(text.charAt(0))) < 0) {
+        if (!text.isEmpty() && !mayStartTotal(text.charAt(0))) {
             return false;
         }
         String title = text.strip().toLowerCase(Locale.ROOT);
         return TOTALS.contains(title.endsWith(":") ? title.substring(0, title.length() - 1) : title);
+    }
+
+    /** Returns false if no {@linkplain #isTotalTitle title of a total} starts with a character. */
+    static boolean mayStartTotal(char first) {
+        return first <= ' ' || TOTAL_INITIALS.indexOf(Character.toLowerCase(first)) >= 0;
     }
 
     /** The engine's writer quotes such a title, unlike other strings, to mark the row as data. */

@@ -8,9 +8,7 @@ import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.RecordComponent;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +28,10 @@ public final class FieldValues {
 
     private RowForm form = new RowForm.Unread();
     private @Nullable RecordLoops objects;
+
+    /** The form, if it is one column of objects, which are read without generated code. */
+    private RowForm.@Nullable Column objectColumn;
+
     private @Nullable ScalarType declaredType;
 
     private @Nullable ScalarType wordType;
@@ -67,14 +69,14 @@ public final class FieldValues {
         Class<?> declared;
         Schema schema = SelectedRows.schemaOf(others.form());
         if (schema == null) {
-            RecordComponent[] components = others.shape().type().getRecordComponents();
-            index = Stream.of(components).map(RecordComponent::getName).toList().indexOf(property.name());
-            declared = boxed(components[index].getType());
+            index = others.shape().indexOf(property.fieldName());
+            declared = boxed(others.shape().components().get(index).type());
         } else {
             index = schema.indexOf(property.name());
             declared = schema.column(index).type().javaClass();
         }
         form = others.form().parts().get(index);
+        objectColumn = form instanceof RowForm.Column column && !column.type().isPrimitive() ? column : null;
         declaredType = property.type() instanceof ValueType.Scalar scalar
                         && boxed(scalar.javaClass()) == declared
                         && boxed(form.valueType()) == declared
@@ -170,7 +172,10 @@ public final class FieldValues {
 
     /** Creates a value, in the form in which formats store it. */
     public @Nullable Object value(int index) {
-        if (objects == null) {
+        RowForm.Column column = objectColumn;
+        if (column != null) {
+            return property.mapping().toStored(Objects.requireNonNull(rows).value(column, index));
+        } else if (objects == null) {
             objects = Objects.requireNonNull(records).on(form);
         }
         return property.mapping().toStored(Objects.requireNonNull(rows).create(objects, index));

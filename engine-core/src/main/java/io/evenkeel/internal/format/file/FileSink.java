@@ -1,18 +1,15 @@
 package io.evenkeel.internal.format.file;
 
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowFilter;
-import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a pipeline in files. Records and {@code Row}s that arrive in columns stay in them. Confined to the task's thread. */
+/** Ends a pipeline in files. Records, beans and {@code Row}s that arrive in columns stay in them. Confined to the task's thread. */
 abstract class FileSink<T> implements ColumnSink {
     private static final int CHECK_EVERY = 1 << 12;
 
@@ -59,7 +56,8 @@ abstract class FileSink<T> implements ColumnSink {
             rowColumns = RowColumns.of(rows.records().form()).orElse(null);
             filter = !rows.isMapped()
                             && (rowColumns != null
-                                    || hasPlainFields(rows.records().form()))
+                                    || (rows.records().form() instanceof RowForm.Struct struct
+                                            && struct.hasPlainProperties()))
                     ? RowFilter.of(rows).orElse(null)
                     : null;
         }
@@ -84,12 +82,5 @@ abstract class FileSink<T> implements ColumnSink {
     @Override
     public final boolean encodesStrings() {
         return true;
-    }
-
-    private static boolean hasPlainFields(RowForm form) {
-        return form instanceof RowForm.Struct struct
-                && RecordShape.isPlain(struct.valueType())
-                && RowClass.isRowClass(struct.valueType())
-                && RowClass.of(struct.valueType()).properties().stream().allMatch(Property::hasPlainAccessors);
     }
 }

@@ -32,7 +32,7 @@ public final class SelectedRows {
         return new SelectedRows(rows, positions, from + start, from + end);
     }
 
-    /** Returns the class of the rows: {@code Row}, or a record whose constructor and accessors only pass values on. */
+    /** Returns the class of the rows: {@code Row}, or a record or bean whose constructor and getters only pass values on. */
     public Class<?> type() {
         return rows.records().form().valueType();
     }
@@ -43,7 +43,7 @@ public final class SelectedRows {
         return schema == null ? property.isOf(type()) : property.isOf(schema);
     }
 
-    /** Returns the schema of the rows; null for records. */
+    /** Returns the schema of the rows; null for other classes. */
     @Nullable
     Schema schema() {
         return schemaOf(rows.records().form());
@@ -91,6 +91,11 @@ public final class SelectedRows {
 
     RecordLoops records() {
         return rows.records();
+    }
+
+    @Nullable
+    Object value(RowForm.Column column, int index) {
+        return rows.columns()[column.number()].value(positions[from + index]);
     }
 
     Object create(RecordLoops part, int index) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.json;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.record.ArrayElements;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
@@ -41,16 +42,9 @@ final class ValueWriter {
         this.times = times;
     }
 
-    /**
-     * Writes a row without some of its fields.
-     *
-     * @param declared the class whose properties are written; null for that of the row
-     */
-    void writeRow(Object row, @Nullable RowClass declared, Set<String> leftOut, JsonGenerator json) {
-        RowClass rowClass = declared != null ? declared : runtimeClass(row).orElse(null);
-        if (rowClass != null) {
-            writeProperties(row, rowClass, leftOut, json);
-        } else if (leftOut.isEmpty()) {
+    /** Writes a row that is not of a row class, without some of its fields. */
+    void writeRow(Object row, Set<String> leftOut, JsonGenerator json) {
+        if (leftOut.isEmpty()) {
             write(row, json);
         } else if (row instanceof Map<?, ?> map) {
             Map<Object, @Nullable Object> kept = new LinkedHashMap<>(map);
@@ -92,7 +86,7 @@ final class ValueWriter {
                 ? Optional.of(declaredClasses.computeIfAbsent(row, unused -> row.rowClass()))
                 : runtimeClass(value);
         if (rowClass.isPresent()) {
-            writeProperties(value, rowClass.get(), Set.of(), json);
+            writeProperties(value, rowClass.get(), json);
         } else if (value instanceof Map<?, ?> map) {
             ValueType values = type instanceof ValueType.MapOf declared ? declared.value() : ANY;
             json.writeStartObject();
@@ -108,7 +102,7 @@ final class ValueWriter {
         } else if (value.getClass().isArray()) {
             json.writeStartArray();
             for (int i = 0; i < Array.getLength(value); i++) {
-                write(Array.get(value, i), json);
+                write(ArrayElements.get(value, i), json);
             }
             json.writeEndArray();
         } else {
@@ -140,18 +134,16 @@ final class ValueWriter {
         }
     }
 
-    private void writeProperties(Object row, RowClass rowClass, Set<String> leftOut, JsonGenerator json) {
+    private void writeProperties(Object row, RowClass rowClass, JsonGenerator json) {
         json.writeStartObject();
         for (Property property : rowClass.properties()) {
-            if (!leftOut.contains(property.column())) {
-                json.writeName(property.column());
-                write(property.get(row), property.type(), json);
-            }
+            json.writeName(property.column());
+            write(property.get(row), property.type(), json);
         }
         json.writeEndObject();
     }
 
-    private Optional<RowClass> runtimeClass(Object value) {
+    Optional<RowClass> runtimeClass(Object value) {
         if (value instanceof Row row) {
             if (!lastSchema.schema().orElseThrow().equals(row.schema())) {
                 lastSchema = RowClass.of(row.schema());
@@ -161,7 +153,7 @@ final class ValueWriter {
         return rowClass(value.getClass());
     }
 
-    Optional<RowClass> rowClass(Class<?> actual) {
+    private Optional<RowClass> rowClass(Class<?> actual) {
         return runtimeClasses.computeIfAbsent(actual, type -> {
             if (!RowClass.isRowClass(type)) {
                 return Optional.empty();

@@ -63,12 +63,13 @@ public sealed class ScanBatch permits ConstructingBatch {
     private final BitSet tested = new BitSet();
 
     private long dictionaryBytes;
-    private int capacity = FIRST_ROWS;
+    private int capacity;
     private int size;
 
     ScanBatch(ScanLayout layout) {
         this.layout = layout;
         this.vectors = new ScanVectors(layout);
+        this.capacity = Math.min(FIRST_ROWS, Batch.maxRows(vectors.vectors().length));
     }
 
     /** Returns the vectors for a row class; empty if it has no {@link ScanLayout}. */
@@ -261,7 +262,7 @@ public sealed class ScanBatch permits ConstructingBatch {
             selection.clear();
         }
         size = 0;
-        capacity = Batch.MAX_ROWS;
+        capacity = Batch.maxRows(vectors.vectors().length); // Text scans also write unread columns, to validate them.
     }
 
     /** Accounts for the dictionaries if the task can. */

@@ -40,10 +40,10 @@ public record ScanLayout(
         @Nullable ScanLayout elements,
         boolean isScalar,
         boolean isConverted) {
-    /** The JVM does not compile the method that creates a row of more properties if these are split further. */
-    private static final int MAX_SPLIT_PROPERTIES = 128;
+    /** A batch would hold too few rows if more properties were split, each into up to four columns. */
+    private static final int MAX_SPLIT_PROPERTIES = 512;
 
-    /** The method that creates a row of many more columns would exceed the size limit of the JVM. */
+    /** The readers have buffers for each column. */
     private static final int MAX_SCHEMA_COLUMNS = 1_024;
 
     /** Returns the layout of a class; empty unless it is a row class whose rows are created by only assigning their properties. */

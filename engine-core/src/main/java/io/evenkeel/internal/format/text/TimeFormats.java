@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.text;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.ScalarType;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -131,9 +132,14 @@ public record TimeFormats(
         }
     }
 
-    /** Returns whether values are written as they are. */
-    public boolean isDefault() {
-        return equals(NONE);
+    /** Returns whether the values of a type are written as they are. */
+    public boolean keeps(ScalarType type) {
+        return switch (type) {
+            case LOCAL_DATE -> dates == null;
+            case INSTANT -> timestamps == null && epochUnit == null && zone == null;
+            case LOCAL_DATE_TIME, OFFSET_DATE_TIME, ZONED_DATE_TIME -> timestamps == null && epochUnit == null;
+            default -> true;
+        };
     }
 
     /**

@@ -2,14 +2,21 @@ package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.record.ScalarType;
-import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Words;
+import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.UUID;
 import java.util.stream.LongStream;
+import tools.jackson.core.io.NumberOutput;
 
 /**
  * Formats the words of a column as ASCII, without creating objects. The text is that of {@code ScalarText}, and consists of
- * digits and the characters {@code -.:TZ}. Stateless.
+ * letters, digits and the characters {@code +-.:}. Stateless.
  */
 public final class WordText {
     private static final long SECONDS_PER_DAY = 86_400;
@@ -19,8 +26,17 @@ public final class WordText {
     private static final long[] POWERS =
             LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
 
-    /** Up to this scale, {@code BigDecimal.toString} uses no exponent. */
+    /** {@code BigDecimal.toString} uses no exponent if one of this many digits after the point is significant. */
     private static final int MAX_SCALE = 6;
+
+    /** Between these, floating-point numbers have no exponent, and every JDK prints their shortest digits. */
+    private static final double MIN_PLAIN = 1e-3;
+
+    private static final double MAX_PLAIN = 1e7;
+
+    private static final int EIGHT_DIGITS = 100_000_000;
+    private static final LogicalType OFFSET_TIMES =
+            LogicalType.of(OffsetDateTime.class).orElseThrow();
 
     private WordText() {}
 
@@ -37,6 +53,12 @@ public final class WordText {
         return switch (type) {
             case BYTE, SHORT, INT, LONG -> appendDecimal(first, 0, out);
             case BIG_DECIMAL -> appendDecimal(first, second, out);
+            case BOOLEAN -> appendText(first == 0 ? "false" : "true", out);
+            case DOUBLE -> appendDouble(Double.longBitsToDouble(first), out);
+            case FLOAT -> appendFloat(Float.intBitsToFloat((int) first), out);
+            case UUID -> appendText(new UUID(first, second).toString(), out);
+            case LOCAL_TIME -> appendTime(first, out);
+            case OFFSET_DATE_TIME -> appendWithOffset((OffsetDateTime) OFFSET_TIMES.make(first, second), out);
             case LOCAL_DATE -> appendDate(first, out);
             case LOCAL_DATE_TIME -> appendDateTime(first, second, out);
             case INSTANT -> appendInstant(first, second, out);
@@ -48,6 +70,14 @@ public final class WordText {
     public static boolean append(Object value, ByteWriter out) {
         if (value instanceof Long || value instanceof Integer) {
             return appendDecimal(((Number) value).longValue(), 0, out);
+        } else if (value instanceof Double number) {
+            return appendDouble(number, out);
+        } else if (value instanceof Float number) {
+            return appendFloat(number, out);
+        } else if (value instanceof Boolean) {
+            return appendText(value.toString(), out);
+        } else if (value instanceof BigDecimal decimal && decimal.precision() > LogicalType.MAX_DECIMAL_DIGITS) {
+            return appendWide(decimal, out);
         }
         LogicalType words = LogicalType.of(value.getClass()).orElse(null);
         ScalarType type = words == null ? null : ScalarType.of(words.type()).orElse(null);
@@ -58,7 +88,10 @@ public final class WordText {
     }
 
     private static boolean appendDecimal(long unscaled, long scale, ByteWriter out) {
-        if (scale < 0 || scale > MAX_SCALE || unscaled == Long.MIN_VALUE) {
+        if (scale < 0
+                || scale >= POWERS.length
+                || unscaled == Long.MIN_VALUE
+                || (scale > MAX_SCALE && Math.abs(unscaled) < POWERS[(int) scale - MAX_SCALE])) {
             return false;
         }
         if (unscaled < 0) {
@@ -66,15 +99,55 @@ public final class WordText {
         }
         long magnitude = Math.abs(unscaled);
         long whole = scale == 0 ? magnitude : magnitude / POWERS[(int) scale];
-        int digits = 1;
-        while (digits < POWERS.length && whole >= POWERS[digits]) {
-            digits++;
-        }
-        appendDigits(whole, digits, out);
+        appendDigits(whole, WideDecimals.digits(whole), out);
         if (scale > 0) {
-            appendPart('.', magnitude, (int) scale, out);
+            appendPart('.', magnitude - whole * POWERS[(int) scale], (int) scale, out);
         }
         return true;
+    }
+
+    /** Appends a decimal of more than 18 digits, if the others are trailing zeros after the point. */
+    private static boolean appendWide(BigDecimal decimal, ByteWriter out) {
+        BigDecimal narrow = WideDecimals.narrow(decimal);
+        if (narrow == null || narrow.scale() < 1 || !append(narrow, out)) {
+            return false;
+        }
+        int start = out.skip(decimal.scale() - narrow.scale());
+        Arrays.fill(out.array(), start, out.position(), (byte) '0');
+        return true;
+    }
+
+    private static boolean appendDouble(double number, ByteWriter out) {
+        if (!isPlain(number)) {
+            return Double.isFinite(number) && appendText(Double.toString(number), out);
+        }
+        int start = out.skip(NumberOutput.MAX_DOUBLE_BYTES);
+        out.truncate(NumberOutput.outputDouble(number, out.array(), start));
+        return true;
+    }
+
+    private static boolean appendFloat(float number, ByteWriter out) {
+        if (!isPlain(number)) {
+            return Float.isFinite(number) && appendText(Float.toString(number), out);
+        }
+        int start = out.skip(NumberOutput.MAX_FLOAT_BYTES);
+        out.truncate(NumberOutput.outputFloat(number, out.array(), start));
+        return true;
+    }
+
+    private static boolean isPlain(double number) {
+        return Math.abs(number) >= MIN_PLAIN && Math.abs(number) < MAX_PLAIN;
+    }
+
+    private static boolean appendText(String text, ByteWriter out) {
+        Utf8Strings.encode(text, out);
+        return true;
+    }
+
+    private static boolean appendWithOffset(OffsetDateTime time, ByteWriter out) {
+        return appendDateTime(
+                        time.toLocalDate().toEpochDay(), time.toLocalTime().toNanoOfDay(), out)
+                && appendText(time.getOffset().getId(), out);
     }
 
     private static boolean appendDate(long epochDay, ByteWriter out) {
@@ -82,9 +155,12 @@ public final class WordText {
             return false;
         }
         LocalDate date = LocalDate.ofEpochDay(epochDay);
-        appendDigits(date.getYear(), 4, out);
-        appendPart('-', date.getMonthValue(), 2, out);
-        appendPart('-', date.getDayOfMonth(), 2, out);
+        long digits = eightDigits(10_000 * date.getYear() + 100 * date.getMonthValue() + date.getDayOfMonth());
+        appendWord(
+                (digits & 0xFFFF_FFFFL) | (long) '-' << 32 | (digits >>> 32 & 0xFFFF) << 40 | (long) '-' << 56,
+                Long.BYTES,
+                out);
+        appendWord(digits >>> 48, 2, out);
         return true;
     }
 
@@ -101,11 +177,16 @@ public final class WordText {
         if (!appendDate(epochDay, out)) {
             return false;
         }
-        long seconds = nanoOfDay / NANOS_PER_SECOND;
+        out.writeByte('T');
+        return appendTime(nanoOfDay, out);
+    }
+
+    private static boolean appendTime(long nanoOfDay, ByteWriter out) {
+        int seconds = (int) (nanoOfDay / NANOS_PER_SECOND);
         long nanos = nanoOfDay % NANOS_PER_SECOND;
-        appendPart('T', seconds / 3_600, 2, out);
-        appendPart(':', seconds / 60 % 60, 2, out);
-        appendPart(':', seconds % 60, 2, out);
+        // The digits of HH0mm0ss, whose zeros become colons.
+        long clock = eightDigits(seconds / 3_600 * 1_000_000 + seconds / 60 % 60 * 1_000 + seconds % 60);
+        appendWord(clock + (':' - '0') * (1L << 16 | 1L << 40), Long.BYTES, out);
         if (nanos != 0) {
             int digits = nanos % 1_000 != 0 ? 9 : nanos % 1_000_000 != 0 ? 6 : 3;
             appendPart('.', nanos / POWERS[9 - digits], digits, out);
@@ -118,30 +199,28 @@ public final class WordText {
         appendDigits(number, digits, out);
     }
 
-    /** Appends the last digits of a number that is not negative. */
+    /** Appends a number that is not negative, with leading zeros up to a number of digits, which it must not exceed. */
     private static void appendDigits(long number, int digits, ByteWriter out) {
-        int start = out.skip(digits);
-        byte[] bytes = out.array();
-        long rest = number;
-        for (int at = start + digits - 1; at >= start; at--) {
-            long higher = rest / 10;
-            bytes[at] = (byte) ('0' + rest - 10 * higher);
-            rest = higher;
+        long higher = number / EIGHT_DIGITS;
+        if (digits > Long.BYTES) {
+            appendDigits(higher, digits - Long.BYTES, out);
         }
+        int count = Math.min(digits, Long.BYTES);
+        appendWord(eightDigits((int) (number - higher * EIGHT_DIGITS)) >>> (Long.SIZE - Byte.SIZE * count), count, out);
     }
 
-    /** Appends an entry of a UTF-8 dictionary, unless one of its bytes is marked in a table of 256. Returns whether it did. */
-    public static boolean appendPlain(Dictionary strings, int id, boolean[] isSpecial, ByteWriter out) {
-        byte[] bytes = strings.array();
-        int start = strings.start(id);
-        int end = start + strings.length(id);
-        boolean hasSpecial = false;
-        for (int at = start; at < end; at++) {
-            hasSpecial |= isSpecial[bytes[at] & 0xFF];
-        }
-        if (!hasSpecial) {
-            out.writeBytes(bytes, start, end - start);
-        }
-        return !hasSpecial;
+    /** Returns the characters of eight digits, the first in the lowest byte. All lanes of the word are divided at once. */
+    private static long eightDigits(int number) {
+        long fours = number / 10_000 | (long) (number % 10_000) << 32;
+        long hundreds = (fours * 5_243) >>> 19 & 0x7F_0000_007FL;
+        long twos = hundreds | (fours - 100 * hundreds) << 16;
+        long tens = (twos * 103) >>> 10 & 0xF_000F_000F_000FL;
+        return (tens | (twos - 10 * tens) << 8) + '0' * Words.ONES;
+    }
+
+    private static void appendWord(long characters, int count, ByteWriter out) {
+        int start = out.skip(Long.BYTES);
+        Words.set(out.array(), start, characters);
+        out.truncate(start + count);
     }
 }

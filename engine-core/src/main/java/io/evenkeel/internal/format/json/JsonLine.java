@@ -1,0 +1,239 @@
+package io.evenkeel.internal.format.json;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.format.file.FieldValues;
+import io.evenkeel.internal.format.file.ObjectFields;
+import io.evenkeel.internal.format.file.SelectedRows;
+import io.evenkeel.internal.format.text.ByteEscapes;
+import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.format.text.WordText;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.internal.vector.Dictionary;
+import java.io.StringWriter;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Builds a line of JSON in UTF-8. Values of declared types are formatted as bytes, in the form that {@link ValueWriter} gives them.
+ * All others, and all errors, are left to that class. Confined to the task's thread.
+ */
+final class JsonLine {
+    /** Deeper values are left to the generator, which rejects an object that contains itself. */
+    private static final int MAX_DEPTH = 8;
+
+    private static final ByteEscapes ESCAPES = new ByteEscapes(
+            value -> value < ' ' || value == '"' || value == '\\',
+            Map.of('"', "\\\"", '\\', "\\\\", '\n', "\\n", '\r', "\\r", '\t', "\\t"));
+
+    private final TimeFormats times;
+    private final ValueWriter values;
+    private final ByteWriter line = new ByteWriter(0);
+    private final ByteWriter unescaped = new ByteWriter(0);
+    private final StringWriter text = new StringWriter();
+
+    /** By depth, because a class may contain itself, and its reader holds the current row. */
+    private final List<IdentityHashMap<ValueType.Row, Fields>> nested = new ArrayList<>();
+
+    /** Created for the first value that needs it. */
+    private @Nullable JsonGenerator generator;
+
+    JsonLine(TimeFormats times, ValueWriter values) {
+        this.times = times;
+        this.values = values;
+    }
+
+    /** Returns the bytes so far, which the caller resets for the next line. */
+    ByteWriter bytes() {
+        return line;
+    }
+
+    /** Appends the rows of one class or schema. */
+    final class Fields {
+        private final ObjectFields reader;
+        private final FieldValues[] columns;
+        private final ValueType[] types;
+
+        /** What precedes each value: a comma unless it is the first, the name and a colon. */
+        private final byte[][] prefixes;
+
+        Fields(List<Property> properties) {
+            this.reader = new ObjectFields(properties);
+            this.columns = properties.stream().map(FieldValues::new).toArray(FieldValues[]::new);
+            this.types = properties.stream().map(Property::type).toArray(ValueType[]::new);
+            this.prefixes = new byte[types.length][];
+            int start = line.position();
+            for (int i = 0; i < types.length; i++) {
+                appendName(i, properties.get(i).column());
+                prefixes[i] = Arrays.copyOfRange(line.array(), start, line.position());
+                line.truncate(start);
+            }
+        }
+
+        void appendObject(Object row, int depth) {
+            line.writeByte('{');
+            reader.load(row);
+            for (int i = 0; i < types.length; i++) {
+                line.writeBytes(prefixes[i], 0, prefixes[i].length);
+                append(reader.get(i), types[i], depth + 1);
+            }
+            line.writeByte('}');
+        }
+
+        /** Sets the rows of {@link #appendRow}. */
+        void load(SelectedRows rows) {
+            for (FieldValues column : columns) {
+                column.load(rows);
+            }
+        }
+
+        void appendRow(int row) {
+            line.writeByte('{');
+            for (int i = 0; i < types.length; i++) {
+                line.writeBytes(prefixes[i], 0, prefixes[i].length);
+                int start = line.position();
+                if (!appendWords(columns[i], row)) {
+                    line.truncate(start);
+                    append(columns[i].value(row), types[i], 1);
+                }
+            }
+            line.writeByte('}');
+        }
+    }
+
+    private boolean appendWords(FieldValues column, int row) {
+        ScalarType type = column.wordType();
+        Dictionary strings = column.strings();
+        if (type == null || column.isNull(row) || !times.keeps(type)) {
+            return false;
+        } else if (strings != null) {
+            int id = (int) column.first(row);
+            return ESCAPES.appendQuoted(
+                    strings.array(), strings.start(id), strings.start(id) + strings.length(id), line);
+        } else if (WordText.isNumber(type) || type == ScalarType.BOOLEAN) {
+            return WordText.append(type, column.first(row), column.second(row), line);
+        }
+        line.writeByte('"');
+        boolean isDone = WordText.append(type, column.first(row), column.second(row), line);
+        line.writeByte('"');
+        return isDone;
+    }
+
+    private void append(@Nullable Object value, ValueType type, int depth) {
+        int start = line.position();
+        if (value == null) {
+            Utf8Strings.encode("null", line);
+        } else if (!(type instanceof ValueType.Scalar
+                ? appendScalar(times.format(value))
+                : depth < MAX_DEPTH && appendComposed(value, type, depth))) {
+            line.truncate(start);
+            generate(json -> values.write(value, type, json));
+        }
+    }
+
+    private boolean appendScalar(Object value) {
+        if (value instanceof String || value instanceof Enum<?>) {
+            appendString(value instanceof Enum<?> constant ? constant.name() : (String) value);
+            return true;
+        } else if (value instanceof Number || value instanceof Boolean) {
+            return WordText.append(value, line);
+        }
+        line.writeByte('"');
+        boolean isDone = WordText.append(value, line);
+        line.writeByte('"');
+        return isDone;
+    }
+
+    private boolean appendComposed(Object value, ValueType type, int depth) {
+        if (type instanceof ValueType.Row row && isInstance(row, value)) {
+            return appendNested(value, row, depth);
+        } else if (value instanceof Record) {
+            return false;
+        } else if (type instanceof ValueType.ListOf list && value instanceof List<?> elements) {
+            line.writeByte('[');
+            int index = 0;
+            for (Object element : elements) {
+                appendComma(index++);
+                append(element, list.element(), depth + 1);
+            }
+            line.writeByte(']');
+            return true;
+        }
+        return type instanceof ValueType.MapOf map
+                && value instanceof Map<?, ?> entries
+                && appendMap(entries, map.value(), depth);
+    }
+
+    private static boolean isInstance(ValueType.Row type, Object value) {
+        return value.getClass() == type.javaClass() && !(value instanceof TemporalAccessor || value instanceof Number);
+    }
+
+    private boolean appendNested(Object value, ValueType.Row type, int depth) {
+        while (nested.size() <= depth) {
+            nested.add(new IdentityHashMap<>());
+        }
+        nested.get(depth)
+                .computeIfAbsent(type, unused -> new Fields(type.rowClass().properties()))
+                .appendObject(value, depth);
+        return true;
+    }
+
+    private boolean appendMap(Map<?, ?> entries, ValueType type, int depth) {
+        line.writeByte('{');
+        int index = 0;
+        for (Map.Entry<?, ?> entry : entries.entrySet()) {
+            if (!(entry.getKey() instanceof String name)) {
+                return false;
+            }
+            appendName(index++, name);
+            append(entry.getValue(), type, depth + 1);
+        }
+        line.writeByte('}');
+        return true;
+    }
+
+    private void appendName(int index, String name) {
+        appendComma(index);
+        appendString(name);
+        line.writeByte(':');
+    }
+
+    private void appendComma(int index) {
+        if (index > 0) {
+            line.writeByte(',');
+        }
+    }
+
+    private void appendString(String value) {
+        unescaped.reset();
+        Utf8Strings.encode(value, unescaped);
+        if (!ESCAPES.appendQuoted(unescaped.array(), 0, unescaped.position(), line)) {
+            generate(json -> json.writeString(value));
+        }
+    }
+
+    /** Appends one value that a function writes to a generator. */
+    void generate(Consumer<JsonGenerator> writer) {
+        if (generator == null) {
+            generator = JsonFactory.builder()
+                    .rootValueSeparator("")
+                    .build()
+                    .createGenerator(ObjectWriteContext.empty(), text);
+        }
+        writer.accept(generator);
+        generator.flush();
+        Utf8Strings.encode(text.toString(), line);
+        text.getBuffer().setLength(0);
+    }
+}
