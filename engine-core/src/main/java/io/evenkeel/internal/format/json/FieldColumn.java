@@ -49,6 +49,7 @@ final class FieldColumn {
     /** Null unless the component is a single value. It changes the slices, so it gets a copy of them. */
     private final @Nullable TextColumnParser parser;
 
+    private final @Nullable PlainMaps maps;
     private final Slices slices;
 
     /** The position in the child vectors after each row's list. */
@@ -87,6 +88,7 @@ final class FieldColumn {
         this.found = found;
         this.written = found.slices();
         this.column = column;
+        this.maps = PlainMaps.of(source.reader());
         this.slices = new Slices(written.starts().length);
         this.properties = column.isNested()
                 ? of(((OfRow) source.reader()).reader(), found.nested(), column::property, source.field(), found)
@@ -335,6 +337,12 @@ final class FieldColumn {
             if (value != ValueParser.REJECTED) {
                 return value;
             }
+        }
+        Object map = maps != null && found.first(row) == '{'
+                ? maps.read(lines, written.starts()[row], column.isWanted() || source.isConverted())
+                : null;
+        if (map != null) {
+            return map;
         }
         factory = factory == null ? JsonObjects.factory() : factory;
         try (JsonParser json = factory.createParser(

@@ -170,11 +170,21 @@ final class PlainValues {
         if (bytes[at + 1] != 'u') {
             return ESCAPES.indexOf(bytes[at + 1] & 0xFF) < 0 ? UNUSUAL : at + 2;
         }
+        int code = codeAt(bytes, at);
+        if (code >= 0 && Character.isHighSurrogate((char) code) && bytes[at + 6] == '\\' && bytes[at + 7] == 'u') {
+            int low = codeAt(bytes, at + 6);
+            return low >= 0 && Character.isLowSurrogate((char) low) ? at + 12 : UNUSUAL;
+        }
+        return code < 0 || Character.isSurrogate((char) code) ? UNUSUAL : at + 6;
+    }
+
+    /** Returns the character of a Unicode escape, or a negative number. */
+    private static int codeAt(byte[] bytes, int at) {
         int code = 0;
         for (int i = at + 2; i < at + 6; i++) {
             code = (code << 4) | Character.digit(bytes[i] & 0xFF, 16);
         }
-        return code < 0 || Character.isSurrogate((char) code) ? UNUSUAL : at + 6;
+        return code;
     }
 
     /** Returns the unescaped content of a string whose end was found. */

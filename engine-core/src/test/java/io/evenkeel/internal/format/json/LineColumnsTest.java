@@ -16,6 +16,7 @@ import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,7 +92,24 @@ class LineColumnsTest {
             @Nullable LocalDate day,
             boolean good,
             @Nullable List<Item> items,
+            @Nullable Map<String, String> labels,
+            @Nullable Map<String, Long> counts,
+            Optional<BigDecimal> price,
             int part) {}
+
+    private static String map(Random random, int rarity, List<String> valid) {
+        List<String> values = random.nextInt(rarity) == 0 ? VALUES : valid;
+        String blank = " ".repeat(random.nextInt(2));
+        return Stream.generate(() -> String.join(
+                        blank,
+                        "",
+                        '"' + NAMES.get(random.nextInt(NAMES.size())) + '"',
+                        ":",
+                        values.get(random.nextInt(values.size())),
+                        ""))
+                .limit(random.nextInt(4))
+                .collect(Collectors.joining(",", "{", blank + "}"));
+    }
 
     /** Names have one hash code, so that their dictionary gives up. */
     private static String line(Random random, int id, int rarity) {
@@ -105,6 +126,9 @@ class LineColumnsTest {
                 "\"items\":"
                         + LISTS.get(random.nextInt(random.nextInt(rarity) == 0 ? LISTS.size() : VALID_LISTS))
                                 .replace('\'', '"'),
+                "\"labels\":" + map(random, rarity, List.of("null", "\"}\"", "\"\\ud83d\\ude00\"")),
+                "\"counts\":" + map(random, rarity, List.of("null", "-7", "\"8\"")),
+                "\"price\":" + (id % 3 == 0 ? "null" : id % 3 == 1 ? "1.50" : "\"2\""),
                 "\"more\":" + VALUES.get(random.nextInt(VALUES.size()))));
         if (random.nextInt(rarity) == 0) {
             fields.set(
