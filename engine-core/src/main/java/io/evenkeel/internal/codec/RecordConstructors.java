@@ -99,7 +99,7 @@ final class RecordConstructors {
 
     private static MethodHandle comparing(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = shape.constructor();
-        if (shape.hasPlainConstructor() || shape.components().isEmpty()) {
+        if (shape.hasPlainConstructor() || shape.components().isEmpty() || GeneratedMembers.keepsScalars(shape)) {
             return constructor;
         }
         // (record, components...) -> record, with one check folded in for each scalar component
