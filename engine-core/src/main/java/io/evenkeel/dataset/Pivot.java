@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -185,7 +186,7 @@ final class Pivot {
             return examples.iterator();
         }
 
-        /** Returns whether a cell has single values of the same classes as the last one that was examined. */
+        /** Returns whether a cell has single values, or rows of such, of the same classes as the last one that was examined. */
         private boolean repeatsClasses(Cell cell) {
             return last != null
                     && isLike(cell.key(), last.key())
@@ -194,6 +195,11 @@ final class Pivot {
         }
 
         private static boolean isLike(@Nullable Object value, @Nullable Object other) {
+            if (value instanceof Row row
+                    && other instanceof Row known
+                    && row.schema().equals(known.schema())) {
+                return IntStream.range(0, row.schema().size()).allMatch(i -> isLike(row.get(i), known.get(i)));
+            }
             return value != null
                     && other != null
                     && value.getClass() == other.getClass()

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * task's thread.
  *
  * <p>Columnar rows are evaluated a batch at a time. Single rows are buffered into batches, whose cache misses overlap,
- * if the combiner takes only primitives from them. Once the table has outgrown the CPU cache, they also are if the combiner is
+ * if the combiner takes only primitives from them. Once the table has outgrown the CPU cache, or has got many keys of several fields, they also are if the combiner is
  * pure and takes immutable values. Its failure is then reported with the key and those values, because the input row is gone.
  * Any other row is aggregated before the next one is read. So are all while the table finds the objects of their keys faster than
  * these are encoded.
@@ -45,6 +45,9 @@ class AggregationInput implements ColumnSink {
 
     /** A table with more groups is not expected to be in the CPU cache. */
     private static final int CACHED_GROUPS = 1 << 12;
+
+    /** A single key of several fields is looked up as a batch of one row, which takes several times as long as in a full one. */
+    private static final int MAX_SINGLE_KEYS = 1 << 14;
 
     final HashAggregation aggregation;
     private final SerializableFunction<Object, Object> keyOf;
@@ -66,7 +69,9 @@ class AggregationInput implements ColumnSink {
 
     private boolean mayPartition = true;
 
-    /** Whether the table has outgrown the CPU cache. The combiner is analysed only then. */
+    private int compositeKeys;
+
+    /** Whether buffering would pay. The combiner is analysed only then. */
     private boolean isLarge;
 
     private boolean isDeferrable;
@@ -142,7 +147,9 @@ class AggregationInput implements ColumnSink {
             keyKind = KeyKind.of(keyType);
         }
         int groups = aggregation.passesThrough() ? Integer.MAX_VALUE : aggregation.groups();
-        if (!isLarge && groups > CACHED_GROUPS) {
+        if (!isLarge
+                && (groups > CACHED_GROUPS
+                        || (keyType.kind() == RowType.Kind.PARTS && ++compositeKeys > MAX_SINGLE_KEYS))) {
             isLarge = true;
             isDeferrable = !inputs.isEmpty() && combiner.isDeferrable();
         }
