@@ -1,9 +1,15 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
@@ -23,7 +29,7 @@ public abstract class RecordFactory {
     private static final ClassValue<RecordFactory> KNOWN = new ClassValue<>() {
         @Override
         protected RecordFactory computeValue(Class<?> type) {
-            return generate(RecordShape.of(type));
+            return generate(type);
         }
     };
 
@@ -38,13 +44,39 @@ public abstract class RecordFactory {
         return KNOWN.get(type);
     }
 
-    private static RecordFactory generate(RecordShape shape) {
-        RecordCode generated = new RecordCode(RecordFactory.class, List.of(shape));
+    /** A record whose module exports its package without opening it has no shape, but its constructor can be called. */
+    private static RecordFactory generate(Class<?> type) {
+        RecordShape shape = RecordShape.isPlain(type) ? RecordShape.of(type) : null;
+        RecordCode generated = new RecordCode(RecordFactory.class, shape == null ? List.of() : List.of(shape));
         generated.method("make", MAKE, method -> {
-            generated.makeRecord(method, shape, (code, i) -> load(code, i, RecordCode.argument(shape, i)));
+            if (shape != null) {
+                generated.makeRecord(method, shape, (code, i) -> load(code, i, RecordCode.argument(shape, i)));
+            } else {
+                MethodHandle constructor = constructorOf(type);
+                MethodType erased = constructor.type().erase();
+                generated.invoke(method, constructor.asType(erased), () -> {
+                    for (int i = 0; i < erased.parameterCount(); i++) {
+                        load(method, i, erased.parameterType(i));
+                    }
+                });
+            }
             method.visitInsn(Opcodes.ARETURN);
         });
         return (RecordFactory) generated.instance();
+    }
+
+    private static MethodHandle constructorOf(Class<?> type) {
+        Class<?>[] types = Arrays.stream(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return MethodHandles.lookup().unreflectConstructor(constructor).asFixedArity();
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be created: " + e, e);
+        }
     }
 
     private static void load(MethodVisitor code, int component, Class<?> type) {
