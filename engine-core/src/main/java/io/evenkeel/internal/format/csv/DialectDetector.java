@@ -84,7 +84,9 @@ final class DialectDetector {
         titles = Math.max(titles, comments);
         if (said.hasHeader() && said.linesAbove().isEmpty()) {
             MissingHeader.refuse(rows, said.wantedColumns(), file.file().columns(), text.name());
-            refuseMissedTitle(text, dialect, rows, said.separator().isEmpty() && named.isEmpty());
+            if (said.separator().isEmpty() && named.isEmpty() && hasOneUnknownName(rows, said)) {
+                SeparatorDetector.refuseHiddenTable(text, dialect);
+            }
         }
         List<CsvHead.Row> table =
                 rows.stream().filter(row -> !row.repeatsHeader()).toList();
@@ -105,20 +107,13 @@ final class DialectDetector {
         return new Found(dialect.withValues(values, endsWithSeparator), why, isUsual);
     }
 
-    /** Rejects a first row that is probably a title above an irregular table, unless the program asks for one of its names. */
-    private static void refuseMissedTitle(
-            CsvHead text, CsvDialect dialect, List<CsvHead.Row> rows, boolean detectsSeparator) {
-        List<String> wanted =
-                text.options().wantedColumns().stream().map(RecordColumns::key).toList();
-        if (rows.isEmpty()
-                || rows.get(0).fields().stream().map(RecordColumns::key).anyMatch(wanted::contains)) {
-            return;
-        }
-        if (rows.get(0).count() == 1 && detectsSeparator) {
-            SeparatorDetector.refuseHiddenTable(text, dialect);
-        } else if (TrailingSeparators.inAll(rows)) {
-            TitleDetector.refuseShortTitle(rows, text.name());
-        }
+    /** Returns whether the first row has one field, which the program does not ask for. It may then be a title. */
+    private static boolean hasOneUnknownName(List<CsvHead.Row> rows, CsvOptions said) {
+        return !rows.isEmpty()
+                && rows.get(0).count() == 1
+                && said.wantedColumns().stream()
+                        .map(RecordColumns::key)
+                        .noneMatch(RecordColumns.key(rows.get(0).fields().get(0))::equals);
     }
 
     private static void requireDistinctComment(CsvHead text, CsvMarks marks) {

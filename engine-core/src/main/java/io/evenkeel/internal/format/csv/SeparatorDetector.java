@@ -22,8 +22,12 @@ final class SeparatorDetector {
     /** A separator and a description of the evidence. */
     record Found(char separator, String why) {}
 
-    /** A candidate separator, and how many of the first rows have as many fields as the very first. */
-    private record Candidate(char separator, int fitting, int rows) {
+    /**
+     * A candidate separator, and how many of the first rows have as many fields as the very first.
+     *
+     * @param lacksBlanks whether it occurs in them without a blank after it
+     */
+    private record Candidate(char separator, int fitting, int rows, boolean lacksBlanks) {
 
         double share() {
             return (double) fitting / rows;
@@ -50,10 +54,15 @@ final class SeparatorDetector {
             }
             int first = rows.get(0).count();
             boolean followsProse = best != null && head.isProse(best.separator());
-            int fitting = followsProse && dialect.hasHeader() && TrailingSeparators.inAll(rows)
+            int fitting = best != null
+                            && followsProse
+                            && best.lacksBlanks()
+                            && dialect.hasHeader()
+                            && TrailingSeparators.inAll(rows)
                     ? rows.size()
                     : (int) rows.stream().filter(row -> row.count() == first).count();
-            Candidate candidate = new Candidate(separator, fitting, rows.size());
+            Candidate candidate =
+                    new Candidate(separator, fitting, rows.size(), rows.stream().anyMatch(CsvHead.Row::lacksBlanks));
             boolean isBetter = best != null && candidate.share() == best.share() && followsProse;
             if (best == null || isBetter || candidate.share() > best.share()) {
                 other = null;

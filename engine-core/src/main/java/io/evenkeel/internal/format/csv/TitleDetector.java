@@ -130,18 +130,6 @@ final class TitleDetector {
                 : Optional.empty();
     }
 
-    /** Rejects a first row with a number or a gap above a row of names. All later rows end with a separator that it lacks. */
-    static void refuseShortTitle(List<CsvHead.Row> rows, String file) {
-        if (rows.get(0).fields().stream().skip(1).allMatch(name -> name.isBlank() || isNumber(name))
-                && rows.get(0).count() > 1
-                && areNames(regular(rows, 1), 0)) {
-            throw refused(
-                    file + ": line " + rows.get(0).line()
-                            + " looks like a title, not like column names. If it is one, ",
-                    rows.get(1));
-        }
-    }
-
     /** Returns the rows from a header on, without its copies and without an empty last field; only the header unless most are as wide. */
     private static List<CsvHead.Row> regular(List<CsvHead.Row> rows, int header) {
         List<CsvHead.Row> table = new ArrayList<>();

@@ -50,14 +50,13 @@ class DialectDetectorTest {
         assertThat(read("name;price, EUR\npen;1,5;\nink;2,5;\n"))
                 .map(row -> row.subList(0, 2))
                 .containsExactly(List.of("pen", "1,5"), List.of("ink", "2,5"));
+        assertThat(read("id, style (a;b)\n1, color:red;top:0;\n2, color:blue;top:1;\n"))
+                .contains(List.of("1", "color:red;top:0;"));
     }
 
     @Test
     void aTitleAboveAnIrregularTableIsNoHeader() throws Exception {
-        for (String text : List.of(
-                "Prices\nname;price;\npen;1;\nink;2;\n",
-                "Prices\nname;price\npen;1;\nink;2;\n",
-                "Prices;2026\nname;price;\npen;1;\nink;2;\n")) {
+        for (String text : List.of("Prices\nname;price;\npen;1;\nink;2;\n", "Prices\nname;price\npen;1;\nink;2;\n")) {
             assertThatThrownBy(() -> read(text)).as(text).hasMessageContaining("use skipLines(1)");
             assertThat(read(text, StandardCharsets.UTF_8, CsvRows.options().withLinesAbove(1)))
                     .map(row -> row.subList(0, 2))
@@ -66,6 +65,7 @@ class DialectDetectorTest {
         assertThatThrownBy(() -> read("Prices\nname|price\npen|1\nname|price\nink|2\n"))
                 .hasMessageContaining("use skipLines(1)");
         assertThat(read("note\nsee;above\nroom;12\nfine\nok\nlate\n")).hasSize(5);
+        assertThat(read("country,2020\nCH,n/a,\nIT,1,\nDE,3,\n")).hasSize(3);
     }
 
     @Test
