@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,7 +94,8 @@ final class WideRowsTest {
                         .mapPartitions(rows -> rows)
                         .writeCsv(output)
                         .saveRecords();
-                assertThat(new TreeSet<>(session.textFile(output).collect())).isEqualTo(new TreeSet<>(lines));
+                assertThat(session.textFile(output).collect().stream().sorted().toList())
+                        .isEqualTo(lines.stream().sorted().toList());
             }
         } finally {
             Thread.currentThread().setContextClassLoader(before);
