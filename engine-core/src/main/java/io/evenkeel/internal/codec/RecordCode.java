@@ -28,7 +28,7 @@ import org.objectweb.asm.Type;
  * a branch must emit the stack map frame after it. Confined to one thread.
  *
  * <p>If possible, the class is a nestmate of its widest row class, and uses the fields and constructors in that nest directly. Others are
- * reached through method handles, which take about 50 times as long until C2 has compiled the caller.
+ * reached through method handles, which are much slower until C2 has compiled the caller.
  */
 public final class RecordCode {
 

@@ -47,8 +47,12 @@ final class MethodCode {
             }
         };
         Optional<ClassReader> file = FILES.get(type);
-        file.ifPresent(reader -> reader.accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
-        return file.isPresent();
+        try {
+            file.ifPresent(reader -> reader.accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
+            return file.isPresent();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            return false;
+        }
     }
 
     /** Returns whether a getter loads a field of its object, of its own result type, and does nothing but return it. */
@@ -64,8 +68,9 @@ final class MethodCode {
 
     private static AbstractInsnNode[] instructions(Method method) {
         MethodNode node = new MethodNode();
-        visit(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method), node);
-        return node.instructions.toArray();
+        return visit(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method), node)
+                ? node.instructions.toArray()
+                : new AbstractInsnNode[0];
     }
 
     /** Returns whether a method uses one field, computes nothing, and calls nothing but null checks. */

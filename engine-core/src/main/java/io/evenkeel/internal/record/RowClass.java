@@ -143,11 +143,6 @@ public final class RowClass implements Serializable {
         return creator().assignedFields();
     }
 
-    /** Returns whether a property is stored as another class than it declares. */
-    public boolean hasConversions() {
-        return hasConversions;
-    }
-
     /** Creates a row from the stored value of each property. Overwrites the array. */
     public Object create(@Nullable Object[] values) throws RowCreationException {
         convert(values);

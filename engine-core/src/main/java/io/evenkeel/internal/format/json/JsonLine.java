@@ -14,9 +14,7 @@ import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
 import java.io.StringWriter;
 import java.time.temporal.TemporalAccessor;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -43,9 +41,6 @@ final class JsonLine {
     private final ByteWriter unescaped = new ByteWriter(0);
     private final StringWriter text = new StringWriter();
 
-    /** By depth, because a class may contain itself, and its reader holds the current row. */
-    private final List<IdentityHashMap<ValueType.Row, Fields>> nested = new ArrayList<>();
-
     /** Created for the first value that needs it. */
     private @Nullable JsonGenerator generator;
 
@@ -68,11 +63,15 @@ final class JsonLine {
         /** What precedes each value: a comma unless it is the first, the name and a colon. */
         private final byte[][] prefixes;
 
+        /** The rows within each property. A class may contain itself, and each reader holds its current row. */
+        private final Nested[] nested;
+
         Fields(List<Property> properties) {
             this.reader = new ObjectFields(properties);
             this.columns = properties.stream().map(FieldValues::new).toArray(FieldValues[]::new);
             this.types = properties.stream().map(Property::type).toArray(ValueType[]::new);
             this.prefixes = new byte[types.length][];
+            this.nested = properties.stream().map(property -> new Nested()).toArray(Nested[]::new);
             int start = line.position();
             for (int i = 0; i < types.length; i++) {
                 appendName(i, properties.get(i).column());
@@ -86,7 +85,7 @@ final class JsonLine {
             reader.load(row);
             for (int i = 0; i < types.length; i++) {
                 line.writeBytes(prefixes[i], 0, prefixes[i].length);
-                append(reader.get(i), types[i], depth + 1);
+                append(reader.get(i), types[i], nested[i], depth + 1);
             }
             line.writeByte('}');
         }
@@ -105,10 +104,20 @@ final class JsonLine {
                 int start = line.position();
                 if (!appendWords(columns[i], row)) {
                     line.truncate(start);
-                    append(columns[i].value(row), types[i], 1);
+                    append(columns[i].value(row), types[i], nested[i], 1);
                 }
             }
             line.writeByte('}');
+        }
+    }
+
+    /** The fields of the one row type that a property has, directly or within lists and maps. They are created for its first row. */
+    private final class Nested {
+        private @Nullable Fields fields;
+
+        Fields of(ValueType.Row type) {
+            fields = fields == null ? new Fields(type.rowClass().properties()) : fields;
+            return fields;
         }
     }
 
@@ -130,13 +139,13 @@ final class JsonLine {
         return isDone;
     }
 
-    private void append(@Nullable Object value, ValueType type, int depth) {
+    private void append(@Nullable Object value, ValueType type, Nested nested, int depth) {
         int start = line.position();
         if (value == null) {
             Utf8Strings.encode("null", line);
         } else if (!(type instanceof ValueType.Scalar
                 ? appendScalar(times.format(value))
-                : depth < MAX_DEPTH && appendComposed(value, type, depth))) {
+                : depth < MAX_DEPTH && appendComposed(value, type, nested, depth))) {
             line.truncate(start);
             generate(json -> values.write(value, type, json));
         }
@@ -155,9 +164,10 @@ final class JsonLine {
         return isDone;
     }
 
-    private boolean appendComposed(Object value, ValueType type, int depth) {
+    private boolean appendComposed(Object value, ValueType type, Nested nested, int depth) {
         if (type instanceof ValueType.Row row && isInstance(row, value)) {
-            return appendNested(value, row, depth);
+            nested.of(row).appendObject(value, depth);
+            return true;
         } else if (value instanceof Record) {
             return false;
         } else if (type instanceof ValueType.ListOf list && value instanceof List<?> elements) {
@@ -165,31 +175,21 @@ final class JsonLine {
             int index = 0;
             for (Object element : elements) {
                 appendComma(index++);
-                append(element, list.element(), depth + 1);
+                append(element, list.element(), nested, depth + 1);
             }
             line.writeByte(']');
             return true;
         }
         return type instanceof ValueType.MapOf map
                 && value instanceof Map<?, ?> entries
-                && appendMap(entries, map.value(), depth);
+                && appendMap(entries, map.value(), nested, depth);
     }
 
     private static boolean isInstance(ValueType.Row type, Object value) {
         return value.getClass() == type.javaClass() && !(value instanceof TemporalAccessor || value instanceof Number);
     }
 
-    private boolean appendNested(Object value, ValueType.Row type, int depth) {
-        while (nested.size() <= depth) {
-            nested.add(new IdentityHashMap<>());
-        }
-        nested.get(depth)
-                .computeIfAbsent(type, unused -> new Fields(type.rowClass().properties()))
-                .appendObject(value, depth);
-        return true;
-    }
-
-    private boolean appendMap(Map<?, ?> entries, ValueType type, int depth) {
+    private boolean appendMap(Map<?, ?> entries, ValueType type, Nested nested, int depth) {
         line.writeByte('{');
         int index = 0;
         for (Map.Entry<?, ?> entry : entries.entrySet()) {
@@ -197,7 +197,7 @@ final class JsonLine {
                 return false;
             }
             appendName(index++, name);
-            append(entry.getValue(), type, depth + 1);
+            append(entry.getValue(), type, nested, depth + 1);
         }
         line.writeByte('}');
         return true;

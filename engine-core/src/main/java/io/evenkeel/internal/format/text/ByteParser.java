@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the common values of one class and {@link ValueSpelling} from their bytes. The general parsers take up to a hundred times as
- * long, because they try notations in turn, by regular expressions and exceptions. They define the result, and get all values that
+ * Parses the common values of one class and {@link ValueSpelling} from their bytes. The general parsers take much longer,
+ * because they try notations in turn, by regular expressions and exceptions. They define the result, and get all values that
  * this parser declines. Confined to one thread.
  */
 public interface ByteParser extends WordParser {

@@ -29,7 +29,7 @@ public final class WordText {
     /** {@code BigDecimal.toString} uses no exponent if one of this many digits after the point is significant. */
     private static final int MAX_SCALE = 6;
 
-    /** Between these, floating-point numbers have no exponent, and every JDK prints their shortest digits. */
+    /** Between these, floating-point numbers have no exponent. */
     private static final double MIN_PLAIN = 1e-3;
 
     private static final double MAX_PLAIN = 1e7;
