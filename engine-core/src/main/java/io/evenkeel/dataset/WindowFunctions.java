@@ -104,6 +104,7 @@ public final class WindowFunctions {
                 aggregator.combiner(),
                 aggregator.finish(),
                 StateKind.of(aggregator.combiner()),
+                aggregator.combiner().isDeferrable() || Purity.isPureCombiner(aggregator.combiner()),
                 Purity.isPure(aggregator.finish()),
                 aggregator::empty,
                 frame.start,

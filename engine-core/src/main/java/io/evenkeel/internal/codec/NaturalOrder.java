@@ -2,6 +2,8 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -35,6 +37,11 @@ public final class NaturalOrder {
     public static int compare(@Nullable Object left, @Nullable Object right) {
         if (left == null || right == null) {
             return Boolean.compare(left != null, right != null);
+        } else if (left instanceof LocalDate one && right instanceof LocalDate other) {
+            // Casts to Comparable and ChronoLocalDate in turn make threads contend for the class (JDK-8180450).
+            return one.compareTo(other);
+        } else if (left instanceof LocalDateTime one && right instanceof LocalDateTime other) {
+            return one.compareTo(other);
         } else if (left instanceof Pair<?, ?> lefts && right instanceof Pair<?, ?> rights) {
             int order = compare(lefts.key(), rights.key());
             return order != 0 ? order : compare(lefts.value(), rights.value());

@@ -55,4 +55,14 @@ final class NullableCodec implements Codec<Object> {
     public boolean canonical() {
         return codec.canonical();
     }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NullableCodec that && ofValues().equals(that.ofValues());
+    }
+
+    @Override
+    public int hashCode() {
+        return ~ofValues().hashCode();
+    }
 }

@@ -115,4 +115,15 @@ public final class TupleCodec implements Codec<Object> {
     public boolean canonical() {
         return false;
     }
+
+    /** Operators combine the same parts anew for each batch, whose consumers must see the same {@link RowType}. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TupleCodec that && type() == that.type() && parts().equals(that.parts());
+    }
+
+    @Override
+    public int hashCode() {
+        return parts().hashCode();
+    }
 }

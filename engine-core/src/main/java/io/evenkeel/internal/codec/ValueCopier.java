@@ -5,6 +5,7 @@ import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,8 +63,10 @@ public final class ValueCopier {
 
     @SuppressWarnings("unchecked") // a copy has the class of its original
     private static <T extends @Nullable Object> T copyValue(T value, boolean detachesGroups) {
-        if (value == null || isScalar(value)) {
+        if (value == null || isScalar(value) || value.getClass() == BigDecimal.class) {
             return value;
+        } else if (value instanceof Object[] array && areScalar(array)) {
+            return (T) array.clone();
         }
         CopyStrategy strategy = CopyStrategy.of(value.getClass());
         return switch (strategy.kind()) {
@@ -101,6 +104,15 @@ public final class ValueCopier {
         return value != null
                 && !isScalar(value)
                 && CopyStrategy.of(value.getClass()).kind() != CopyStrategy.Kind.SHARED;
+    }
+
+    private static boolean areScalar(@Nullable Object[] values) {
+        for (Object value : values) {
+            if (!isScalar(value)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isScalar(@Nullable Object value) {

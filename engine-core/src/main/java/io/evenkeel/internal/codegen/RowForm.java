@@ -304,6 +304,12 @@ public sealed interface RowForm extends InputShape {
             return null;
         }
 
+        /** Only the engine's own functions get an array of objects from columns. */
+        @Override
+        public boolean isUnchangingArray() {
+            return type == Object[].class;
+        }
+
         @Override
         public boolean hasTypedColumn(String name) {
             return schema != null

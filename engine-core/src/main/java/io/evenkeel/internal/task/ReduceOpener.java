@@ -36,7 +36,9 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> group(ReduceOperator.Group operator) throws Exception {
-        return GroupRecords.groupByKey(inputs, operator.order());
+        return operator.order() == null || operator.field() == null
+                ? GroupRecords.groupByKey(inputs, operator.order())
+                : GroupRecords.sortedByField(inputs, operator.order(), operator.field());
     }
 
     @Override

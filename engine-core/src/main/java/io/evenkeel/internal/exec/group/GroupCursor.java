@@ -18,4 +18,12 @@ interface GroupCursor extends Closeable {
 
     /** Returns the values of the key in one input, in the order of their arrival. */
     ValueList values(int side);
+
+    /**
+     * Returns the next groups of a single input without moving to them. Returns null if they are not in memory, or have too few values
+     * before a group that does not fit.
+     */
+    default @Nullable GroupBatch peek() {
+        return null;
+    }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.group;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -29,6 +30,9 @@ public final class GroupRecords implements Records<Object> {
     private final Grouping grouping;
     private final boolean isCogroup;
     private final @Nullable Comparator<Object> valueOrder;
+
+    /** Null unless the values are sorted by a field. */
+    private @Nullable PresortedGroups presorted;
 
     /** Null at the end. */
     private @Nullable GroupCursor groups;
@@ -74,6 +78,15 @@ public final class GroupRecords implements Records<Object> {
         return new GroupRecords(inputs, 1, false, valueOrder);
     }
 
+    /** Works like {@link #groupByKey} for an order that is the natural one of a pure field, nulls first. */
+    public static Records<Object> sortedByField(
+            ReduceInputs inputs, Comparator<Object> valueOrder, SerializableFunction<Object, Object> field)
+            throws IOException {
+        GroupRecords records = new GroupRecords(inputs, 1, false, valueOrder);
+        records.presorted = new PresortedGroups(records.schema.values().get(0), field, inputs.codecs());
+        return records;
+    }
+
     /** Groups several inputs. A row has {@link Groups} of values. */
     public static Records<Object> cogroup(ReduceInputs inputs, int sides) throws IOException {
         return new GroupRecords(inputs, sides, true, null);
@@ -106,9 +119,12 @@ public final class GroupRecords implements Records<Object> {
     private @Nullable Object nextRow() throws IOException {
         invalidateValues();
         GroupCursor cursor = groups;
+        List<@Nullable Object> sorted = cursor == null || presorted == null ? null : presorted.next(cursor);
         if (cursor == null || !cursor.next()) {
             close();
             return null;
+        } else if (sorted != null) {
+            return new Pair<>(cursor.key(), sorted);
         } else if (!isCogroup) {
             ValueList values = cursor.values(0);
             return new Pair<>(

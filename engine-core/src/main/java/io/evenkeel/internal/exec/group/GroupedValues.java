@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.group;
 
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.spill.SpillContext;
@@ -121,6 +122,29 @@ final class GroupedValues {
     /** Returns the values of the group with a rank. */
     ValueList of(int rank) {
         return new Slice(starts[rank], starts[rank + 1]);
+    }
+
+    /**
+     * Returns where the groups from a rank on start and the last of them ends, counted from the first value. It takes as many groups as fit
+     * into a batch, and returns null if they have too few values for generated code.
+     */
+    int @Nullable [] startsInBatch(int rank, int maxGroups) {
+        int limit = Math.min(starts.length, rank + maxGroups + 1);
+        int found = Arrays.binarySearch(starts, rank, limit, starts[rank] + rowsAtATime());
+        int end = found < 0 ? ~found - 1 : found;
+        if (starts[end] - starts[rank] < ColumnRows.FEWEST_ROWS) {
+            return null;
+        }
+        int[] relative = new int[end - rank + 1];
+        for (int i = 0; i < relative.length; i++) {
+            relative[i] = starts[rank + i] - starts[rank];
+        }
+        return relative;
+    }
+
+    /** Returns the values of groups that fit into a batch, valid until others are read. */
+    Batch readGroups(int rank, int count) {
+        return read(starts[rank], starts[rank + count], batch);
     }
 
     /** Reads as many of the rows between two indexes of {@link #rows} as fit into a batch. */

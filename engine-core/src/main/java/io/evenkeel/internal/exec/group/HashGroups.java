@@ -139,16 +139,28 @@ final class HashGroups implements GroupCursor {
     /** Decodes a batch of keys from the current rank on. */
     private void decodeKeys() {
         int count = Math.min(table.rowsAtATime(), table.size() - rank);
-        table.keys(nextGroups(count), count, keys);
+        table.keys(groupsFrom(rank, count), count, keys);
         decodedKeys = schema.keys().of(keys);
         decodedFrom = rank;
         decodedTo = rank + count;
     }
 
-    private int[] nextGroups(int count) {
+    @Override
+    public @Nullable GroupBatch peek() {
+        int first = rank + 1;
+        int[] starts = first < table.size() ? sides[0].startsInBatch(first, table.rowsAtATime()) : null;
+        if (starts == null) {
+            return null;
+        }
+        int count = starts.length - 1;
+        table.keys(groupsFrom(first, count), count, keys);
+        return new GroupBatch(keys, sides[0].readGroups(first, count), starts);
+    }
+
+    private int[] groupsFrom(int first, int count) {
         int[] ids = groups(count);
         for (int i = 0; i < count; i++) {
-            ids[i] = groupAt(rank + i);
+            ids[i] = groupAt(first + i);
         }
         return ids;
     }

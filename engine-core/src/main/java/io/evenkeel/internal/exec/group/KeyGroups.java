@@ -35,6 +35,18 @@ public final class KeyGroups implements Closeable {
         return groups.next();
     }
 
+    /** Returns the next groups without moving to them, or null if the next one has to be read by itself. */
+    public @Nullable GroupBatch peek() {
+        return groups.peek();
+    }
+
+    /** Moves to the last of the groups that {@link #peek} has returned. */
+    public void skip(GroupBatch peeked) throws IOException {
+        for (int i = 0; i < peeked.groups(); i++) {
+            groups.next();
+        }
+    }
+
     public @Nullable Object key() {
         return groups.key();
     }

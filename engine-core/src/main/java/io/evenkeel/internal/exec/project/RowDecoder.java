@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
@@ -63,6 +64,13 @@ public final class RowDecoder {
     public IntFunction<@Nullable Object> ofUnchanging(Batch batch) {
         rows += batch.size();
         return rows < ColumnRows.FEWEST_ROWS ? batch::value : generated(batch);
+    }
+
+    /** Works like {@link #ofUnchanging} for a caller that reads only some parts of the rows. The others may be null or 0. */
+    public IntFunction<@Nullable Object> ofParts(Batch batch, PartsRead read) {
+        view = view == null ? new BatchView(rowType) : view;
+        ColumnRows all = view.unshared(batch);
+        return all.of(all.reads().both(null, read)).byPosition();
     }
 
     private IntFunction<@Nullable Object> generated(Batch batch) {

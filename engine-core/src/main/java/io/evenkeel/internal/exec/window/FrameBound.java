@@ -6,6 +6,7 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -119,12 +120,21 @@ public sealed interface FrameBound extends Serializable {
         @Override
         @SuppressWarnings("JavaLocalDateTimeGetNano") // the seconds are in the epoch second
         public int compare(Object from, Object to) {
-            Duration distance = from instanceof LocalDateTime start && to instanceof LocalDateTime end
-                    ? Duration.ofSeconds(
-                            end.toEpochSecond(ZoneOffset.UTC) - start.toEpochSecond(ZoneOffset.UTC),
-                            (long) end.getNano() - start.getNano())
-                    : Duration.between(time(from), time(to));
-            return distance.compareTo(offset);
+            if (from instanceof Instant start && to instanceof Instant end) {
+                return compareDistance(
+                        end.getEpochSecond() - start.getEpochSecond(), (long) end.getNano() - start.getNano());
+            } else if (from instanceof LocalDateTime start && to instanceof LocalDateTime end) {
+                return compareDistance(
+                        end.toEpochSecond(ZoneOffset.UTC) - start.toEpochSecond(ZoneOffset.UTC),
+                        (long) end.getNano() - start.getNano());
+            } else if (from instanceof LocalDate start && to instanceof LocalDate end) {
+                return Duration.ofDays(end.toEpochDay() - start.toEpochDay()).compareTo(offset);
+            }
+            return Duration.between(time(from), time(to)).compareTo(offset);
+        }
+
+        private int compareDistance(long seconds, long nanos) {
+            return Duration.ofSeconds(seconds, nanos).compareTo(offset);
         }
 
         @Override

@@ -5,22 +5,17 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.ValueList;
-import io.evenkeel.internal.exec.project.BatchView;
-import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.FieldEvaluator;
 import io.evenkeel.internal.exec.project.RowDecoder;
-import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.sort.ObjectSort;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.BatchList;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSource;
-import io.evenkeel.internal.vector.Positions;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Objects;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Sorts the values of one key after another. Peers keep their order. Confined to the task's thread. */
@@ -30,21 +25,14 @@ final class RowSorter {
     private final RowDecoder decoder;
     private final ObjectSort byKey;
 
-    /** Its type widens until it accepts all sort keys. */
-    private final BatchBuilder keys;
-
-    // The columnar evaluation of sort keys, which is set up for the first large group.
-    private @Nullable BatchView view;
-    private @Nullable ColumnRows lastColumns;
-    private @Nullable RowProjection projection;
-    private @Nullable Batch projected;
+    private final FieldEvaluator keys;
 
     RowSorter(ReduceInputs inputs, int input, RowOrder order) {
         this.inputs = inputs;
         this.order = order;
         this.decoder = new RowDecoder(inputs.pairType(input).parts().get(1));
         this.byKey = new ObjectSort(Objects.requireNonNullElse(order.comparator(), order::compare));
-        this.keys = BatchBuilder.ofValues(inputs.codecs());
+        this.keys = new FieldEvaluator(decoder.rowType(), order.key(), inputs.codecs());
     }
 
     /** Returns whether user functions can share a row, because none can modify it. */
@@ -89,7 +77,7 @@ final class RowSorter {
     @SuppressWarnings("ReferenceEquality") // a builder keeps its row type object until it widens
     boolean sortBatches(BatchSource unsorted, Comparator<Object> comparator, BatchList into) throws Exception {
         Batch rows = Objects.requireNonNull(unsorted.next());
-        Batch firstKeys = keysOf(rows);
+        Batch firstKeys = keys.evaluate(rows);
         RowType keyType = firstKeys.rowType();
         SortOrder sortOrder = comparator instanceof KeyOrder fields
                 ? SortOrder.byFields(keyType, fields)
@@ -97,7 +85,7 @@ final class RowSorter {
         try (Sorter sorter = new Sorter(inputs.spills(), sortOrder, decoder.rowType())) {
             sorter.add(firstKeys, rows);
             for (rows = unsorted.next(); rows != null; rows = unsorted.next()) {
-                Batch moreKeys = keysOf(rows);
+                Batch moreKeys = keys.evaluate(rows);
                 if (moreKeys.rowType() != keyType) {
                     return false;
                 }
@@ -106,39 +94,6 @@ final class RowSorter {
             copy(sorter.sortedValues(), into);
             return true;
         }
-    }
-
-    private Batch keysOf(Batch rows) throws Exception {
-        Batch copied = keys.hasRowType() && rows.size() >= ColumnRows.FEWEST_ROWS ? project(rows) : null;
-        if (copied != null) {
-            return copied;
-        }
-        IntFunction<@Nullable Object> decoded = decoder.of(rows);
-        keys.clear();
-        for (int row = 0; row < rows.size(); row++) {
-            keys.add(order.keyOf(decoded.apply(row)));
-        }
-        return keys.build();
-    }
-
-    /** Returns the sort keys without creating objects, or null if that is not possible. */
-    @SuppressWarnings("ReferenceEquality") // as above
-    private @Nullable Batch project(Batch rows) {
-        view = view == null ? new BatchView(decoder.rowType()) : view;
-        ColumnRows columns = view.of(rows);
-        if (!columns.isLike(lastColumns)) {
-            projection = RowProjection.of(columns, order.key()).orElse(null);
-        }
-        lastColumns = columns;
-        if (projected == null || projected.rowType() != keys.rowType()) {
-            projected = new Batch(keys.rowType());
-            projected.blank();
-        }
-        int[] positions = new int[rows.size()];
-        Positions.ascend(0, positions.length, positions);
-        return projection != null && projection.project(columns, positions, positions.length, projected)
-                ? projected
-                : null;
     }
 
     private void copy(BatchSource from, BatchList into) throws IOException {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * enough to the one before. Confined to the task's thread.
  */
 final class Runs {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
     private final RowOrder order;
 
     /** The longest pause within a session; null for runs of peers. */
@@ -62,9 +64,15 @@ final class Runs {
         }
         Instant last = (Instant) Objects.requireNonNull(lastKey);
         Instant now = (Instant) Objects.requireNonNull(key);
-        Duration pause =
-                Duration.ofSeconds(now.getEpochSecond() - last.getEpochSecond(), (long) now.getNano() - last.getNano());
-        return pause.compareTo(gap) <= 0;
+        return isWithin(gap, now.getEpochSecond() - last.getEpochSecond(), (long) now.getNano() - last.getNano());
+    }
+
+    /** Returns whether a pause is at most the gap, given the differences of the seconds and of the nanoseconds of two instants. */
+    static boolean isWithin(Duration gap, long seconds, long nanos) {
+        long borrow = nanos >> (Long.SIZE - 1);
+        return seconds + borrow == gap.toSeconds()
+                ? nanos + (borrow & NANOS_PER_SECOND) <= gap.toNanosPart()
+                : seconds + borrow < gap.toSeconds();
     }
 
     /** Returns the number of the current run, from 1. */

@@ -54,6 +54,35 @@ sealed interface SortedRows extends Closeable {
         public void close() {}
     }
 
+    /** A range of a sorted batch. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+    record InBatch(
+            IntFunction<@Nullable Object> rows, @Nullable Object[] keys, int start, int end)
+            implements SortedRows, RowCursor {
+        @Override
+        public long count() {
+            return (long) end - start;
+        }
+
+        @Override
+        public RowCursor cursor() {
+            return this;
+        }
+
+        @Override
+        public @Nullable Object row(long position) {
+            return rows.apply(start + (int) position);
+        }
+
+        @Override
+        public @Nullable Object key(long position) {
+            return keys[start + (int) position];
+        }
+
+        @Override
+        public void close() {}
+    }
+
     /** Any number of rows, in a list that spills. A cursor holds one batch. */
     record Spillable(BatchList list, RowDecoder decoder, RowOrder order) implements SortedRows {
         @Override

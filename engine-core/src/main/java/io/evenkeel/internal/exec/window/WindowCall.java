@@ -28,6 +28,16 @@ public sealed interface WindowCall extends Serializable {
         return PartsRead.NOTHING;
     }
 
+    /** Returns whether it uses the sort keys of rows, and not only their positions. */
+    default boolean readsSortKeys() {
+        return !countsRows();
+    }
+
+    /** Returns whether results may be computed ahead of their use, and more than once. */
+    default boolean isPure() {
+        return true;
+    }
+
     /** Returns about how many rows before or after the current one it reads one by one. */
     default long reach() {
         return 0;
@@ -115,6 +125,7 @@ public sealed interface WindowCall extends Serializable {
             Combiner<Object, Object> combiner,
             SerializableFunction<Object, Object> finish,
             StateKind stateKind,
+            boolean isCombinerPure,
             boolean isFinishPure,
             SerializableSupplier<?> empty,
             FrameBound start,
@@ -122,7 +133,7 @@ public sealed interface WindowCall extends Serializable {
             implements WindowCall {
         /** Returns the same aggregation of another input. */
         public Aggregation withInput(SerializableFunction<Object, Object> other) {
-            return new Aggregation(other, combiner, finish, stateKind, isFinishPure, empty, start, end);
+            return new Aggregation(other, combiner, finish, stateKind, isCombinerPure, isFinishPure, empty, start, end);
         }
 
         @Override
@@ -142,6 +153,20 @@ public sealed interface WindowCall extends Serializable {
         @Override
         public boolean countsRows() {
             return start instanceof FrameBound.Position || end instanceof FrameBound.Position;
+        }
+
+        @Override
+        public boolean readsSortKeys() {
+            return !(isPositional(start) && isPositional(end));
+        }
+
+        private static boolean isPositional(FrameBound bound) {
+            return bound instanceof FrameBound.Position || bound instanceof FrameBound.Unbounded;
+        }
+
+        @Override
+        public boolean isPure() {
+            return isFinishPure && isCombinerPure;
         }
 
         boolean isOfWholePartition() {
