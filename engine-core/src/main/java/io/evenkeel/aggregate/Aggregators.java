@@ -10,7 +10,9 @@ import io.evenkeel.internal.exec.aggregate.CoMoments;
 import io.evenkeel.internal.exec.aggregate.CoMomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.DistinctSet;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.HyperLogLog;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.Moments;
@@ -22,6 +24,7 @@ import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.lambda.ElementAt;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,8 +121,10 @@ public final class Aggregators {
     /**
      * Selects the first value encountered. This is the first in the input if there was no shuffle, and otherwise any.
      */
+    @SuppressWarnings("unchecked") // the state is one of the values
     public static <V> Aggregator<V, V> first() {
-        return reducing((first, second) -> first);
+        return Aggregator.<V, V, V, V>of(
+                SameValue.function(), (Combiner<V, V>) GroupKeys.FIRST_ROW, SameValue.function());
     }
 
     /** Pairs a value with its field, so that an impure function runs once per value and not once per comparison. */
@@ -164,9 +169,13 @@ public final class Aggregators {
     }
 
     /** Counts the distinct values exactly, comparing them like keys. Retains all distinct values. */
+    @SuppressWarnings("unchecked") // the size is a Long
     public static <V> Aggregator<V, Long> countDistinct() {
-        return Aggregator.<V, V, Object[], Long>of(
-                        SameValue.function(), Combiners.untyped(DistinctSet.COUNTING), DistinctSet::size)
+        SerializableFunction<Object, ?> size = new StateFunction(DistinctCount::size, Long.class);
+        return Aggregator.<V, V, Object, Long>of(
+                        SameValue.function(),
+                        Combiners.untyped(DistinctSet.COUNTING),
+                        (SerializableFunction<Object, Long>) size)
                 .ifEmpty(() -> 0L);
     }
 
@@ -180,7 +189,7 @@ public final class Aggregators {
     }
 
     /**
-     * Estimates the number of distinct values with HyperLogLog, in a fixed 4 KB of state. The error is within 2% in two
+     * Estimates the number of distinct values with HyperLogLog, in at most 4 KB of state. The error is within 2% in two
      * of three cases.
      */
     public static <V> Aggregator<V, Long> approxCountDistinct() {

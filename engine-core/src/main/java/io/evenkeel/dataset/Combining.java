@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.DistinctSet;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.exec.group.CollectedValues;
@@ -13,8 +14,10 @@ import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Pair;
+import java.util.List;
 import java.util.Optional;
 
 /** Plans aggregations by key. Stateless. */
@@ -54,11 +57,29 @@ final class Combining {
         if (isShuffled && combiner.equals(ValueLists.COMBINER)) {
             return rows.groupedByKey(site).mapped(site, group -> (C) CollectedValues.of(group));
         } else if (isShuffled && (countsNull || combiner.equals(DistinctCount.COMBINER))) {
-            return Combining.<K>distinctCounts(rows.session, side, site, countsNull)
-                    .mapped(site, count -> (C) DistinctSet.counted(count));
+            return (KeyedDataset<K, C>) Combining.<K>distinctCounts(rows.session, side, site, countsNull);
+        } else if (isShuffled && (Combiner<?, ?>) combiner instanceof PartsCombiner<?> several && regroups(several)) {
+            List<PartsCombiner.Part> ofPairs = several.parts().stream()
+                    .map(part -> new PartsCombiner.Part(
+                            Projections.inTurn(GroupedColumns.VALUE, part.input()), part.combiner()))
+                    .toList();
+            return KeyedDataset.ofPairs(
+                    rows.session,
+                    new DistinctCounts(rows.session, site, false).inTwoSteps(rows.node, GroupedColumns.KEY, ofPairs));
         }
         return rows.reduced(
                 site, new ReduceOperator.Aggregate(combiner, StateSplitter.of(combiner)), Optional.of(combiner));
+    }
+
+    /** Returns whether there is one distinct count, and the other results stay the same if the rows are grouped by its values first. */
+    private static boolean regroups(PartsCombiner<?> several) {
+        List<Combiner<?, ?>> others = several.parts().stream()
+                .filter(part -> !DistinctCounts.hasSet(part))
+                .<Combiner<?, ?>>map(PartsCombiner.Part::combiner)
+                .toList();
+        return others.size() == several.parts().size() - 1
+                && others.stream().allMatch(other -> other.isExactlyCommutative() && Purity.isPureCombiner(other))
+                && several.parts().stream().allMatch(part -> Purity.isPure(part.input()));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.DistinctSet;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner.Part;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Plans an {@code aggregateBy} that has distinct counts. Immutable.
+ * Plans an aggregation that has distinct counts. Immutable.
  *
  * <p>A set of all values of a group could not spill. So the rows are first aggregated by the key and the counted field, and a second
  * aggregation counts these groups and merges the other states. Each further distinct count gets two such steps of its own, and a last
@@ -60,6 +61,11 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         return part.combiner().equals(DistinctCount.COMBINER);
     }
 
+    /** Returns whether a part is a distinct count, or one that also counts null. */
+    static boolean hasSet(Part part) {
+        return isDistinct(part) || part.combiner().equals(DistinctSet.COUNTING);
+    }
+
     private PlanNode separately(
             PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts, List<Integer> counts) {
         List<PlanNode> results = new ArrayList<>();
@@ -81,17 +87,24 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         return aggregate(all, GroupedColumns.KEY, GroupedColumns.VALUE, DistinctCount.COLLECTING, isGlobal);
     }
 
-    /** Plans parts of which exactly one is a distinct count. */
-    private PlanNode inTwoSteps(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
-        int distinct = parts.stream().map(DistinctCounts::isDistinct).toList().indexOf(true);
-        SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted =
-                group -> group.key().value() == null ? 0L : 1L;
+    /** Plans parts of which exactly one is a distinct count, or else exactly one {@link #hasSet}. */
+    PlanNode inTwoSteps(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
+        boolean countsNull = parts.stream().noneMatch(DistinctCounts::isDistinct);
+        int distinct = parts.stream()
+                .map(part -> countsNull ? hasSet(part) : isDistinct(part))
+                .toList()
+                .indexOf(true);
+        List<Part> first = new ArrayList<>(parts);
+        first.set(distinct, GroupedColumns.counting());
+        SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted = countsNull
+                ? new Projections.Constant<>(1L)
+                : group -> group.key().value() == null ? 0L : 1L;
         List<Part> second = merging(parts);
         second.set(
                 distinct,
                 new Part(Projections.untyped(isCounted), Combiners.merging(Combiners.untyped(Combiners.counting()))));
         return aggregate(
-                byFields(rows, List.of(key, parts.get(distinct).input()), parts),
+                byFields(rows, List.of(key, parts.get(distinct).input()), first),
                 Projections.inTurn(GroupedColumns.KEY, GroupedColumns.KEY),
                 SameValue.function(),
                 Combiners.untyped(new PartsCombiner<>(second)),

@@ -3,6 +3,8 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.codec.ValueCopier;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * set:      Integers | Longs | all other values, a Set of strings and {@link DistinctValue}s    each null until there is one
+ * others:   instead of the Set, a String[] while they are only a few strings
  * numbers:  a long[] of slots, a power of two, 0 where there is none | how many are used | 1 if there is the number 0
  * </pre>
  */
@@ -28,6 +31,7 @@ public final class DistinctSet {
     private static final int OTHERS = 2;
     private static final int TRAILER = 2;
     private static final int STRIDE = 61;
+    private static final int MAX_LISTED = 8;
 
     private DistinctSet() {}
 
@@ -44,7 +48,7 @@ public final class DistinctSet {
     public static Object[] add(Object[] set, @Nullable Object value) {
         if (value instanceof Integer || value instanceof Long) {
             addNumber(set, value instanceof Integer ? INTEGERS : LONGS, ((Number) value).longValue());
-        } else {
+        } else if (!(value instanceof String text && addListed(set, text))) {
             others(set)
                     .add(
                             value instanceof String
@@ -54,10 +58,35 @@ public final class DistinctSet {
         return set;
     }
 
+    /** Returns false if the string needs a hash set, which takes several times the memory of a short array. */
+    private static boolean addListed(Object[] set, String value) {
+        if (set[OTHERS] == null) {
+            set[OTHERS] = new String[] {value};
+            return true;
+        }
+        if (!(set[OTHERS] instanceof String[] listed)) {
+            return false;
+        }
+        for (String known : listed) {
+            if (known.equals(value)) {
+                return true;
+            }
+        }
+        if (listed.length == MAX_LISTED) {
+            return false;
+        }
+        String[] longer = Arrays.copyOf(listed, listed.length + 1);
+        longer[listed.length] = value;
+        set[OTHERS] = longer;
+        return true;
+    }
+
     @SuppressWarnings("unchecked") // only this type is stored there
     private static Set<Object> others(Object[] set) {
         if (set[OTHERS] == null) {
             set[OTHERS] = new LinkedHashSet<>();
+        } else if (set[OTHERS] instanceof String[] listed) {
+            set[OTHERS] = new LinkedHashSet<Object>(Arrays.asList(listed));
         }
         return (Set<Object>) set[OTHERS];
     }
@@ -105,7 +134,11 @@ public final class DistinctSet {
     public static Object[] merge(Object[] set, Object[] more) {
         mergeNumbers(set, INTEGERS, more);
         mergeNumbers(set, LONGS, more);
-        if (more[OTHERS] != null) {
+        if (more[OTHERS] instanceof String[] listed) {
+            for (String value : listed) {
+                add(set, value);
+            }
+        } else if (more[OTHERS] != null) {
             others(set).addAll(others(more));
         }
         return set;
@@ -143,7 +176,9 @@ public final class DistinctSet {
         for (Object part : set) {
             size += part instanceof long[] slots
                     ? slots[slots.length - TRAILER] + slots[slots.length - 1]
-                    : part instanceof Set<?> values ? values.size() : 0;
+                    : part instanceof String[] listed
+                            ? listed.length
+                            : part instanceof Set<?> values ? values.size() : 0;
         }
         return size;
     }
@@ -154,7 +189,9 @@ public final class DistinctSet {
         List<Object> values = new ArrayList<>();
         each(set[INTEGERS], number -> values.add((int) number));
         each(set[LONGS], values::add);
-        if (set[OTHERS] != null) {
+        if (set[OTHERS] instanceof String[] listed) {
+            Collections.addAll(values, (Object[]) listed);
+        } else if (set[OTHERS] != null) {
             others(set).forEach(value -> values.add(value instanceof DistinctValue wrapped ? wrapped.value() : value));
         }
         return (List<V>) values;

@@ -1,9 +1,6 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 
 /**
  * A sketch for approximate quantiles (Manku, Rajagopalan and Lindsay, 1998). It holds full buffers of {@value #SIZE}
@@ -13,7 +10,7 @@ import java.util.List;
  *
  * <pre>
  * summary[0]:      numbers in the buffer | promoted buffers | minimum | maximum | the buffer
- * summary[1 + i]:  the buffer of level i, sorted, or empty
+ * summary[1 + i]:  the buffer of level i, sorted, or empty; the array ends with the highest level so far
  * </pre>
  */
 public final class QuantileSummary {
@@ -23,7 +20,7 @@ public final class QuantileSummary {
             new ObjectCombiner<>(value -> add(empty(), value), QuantileSummary::add, QuantileSummary::merge);
 
     private static final int SIZE = 1024;
-    private static final int LEVELS = 50;
+
     private static final int FILLED = 0;
     private static final int CARRIES = 1;
     private static final int MIN = 2;
@@ -34,8 +31,7 @@ public final class QuantileSummary {
     private QuantileSummary() {}
 
     public static double[][] empty() {
-        double[][] summary = new double[1 + LEVELS][0];
-        summary[0] = new double[HEAD + FIRST_CAPACITY];
+        double[][] summary = {new double[HEAD + FIRST_CAPACITY]};
         summary[0][MIN] = Double.NaN;
         summary[0][MAX] = Double.NEGATIVE_INFINITY;
         return summary;
@@ -56,7 +52,7 @@ public final class QuantileSummary {
             double[] full = Arrays.copyOfRange(head, HEAD, HEAD + SIZE);
             Arrays.sort(full);
             head[FILLED] = 0;
-            carry(summary, full, 0);
+            return carry(summary, full, 0);
         }
         return summary;
     }
@@ -66,16 +62,21 @@ public final class QuantileSummary {
         return Double.compare(one, other) <= 0 ? one : other;
     }
 
-    private static void carry(double[][] summary, double[] full, int level) {
+    private static double[][] carry(double[][] summary, double[] full, int level) {
         double[] rising = full;
         int at = level;
-        while (summary[1 + at].length > 0) {
+        while (1 + at < summary.length && summary[1 + at].length > 0) {
             rising = half(rising, summary[1 + at], (int) summary[0][CARRIES] & 1);
             summary[0][CARRIES]++;
             summary[1 + at] = new double[0];
             at++;
         }
-        summary[1 + at] = rising;
+        double[][] higher = Arrays.copyOf(summary, Math.max(summary.length, 2 + at));
+        for (int i = summary.length; i < higher.length; i++) {
+            higher[i] = new double[0];
+        }
+        higher[1 + at] = rising;
+        return higher;
     }
 
     /** Returns every second number of the merge of two sorted buffers. */
@@ -90,43 +91,38 @@ public final class QuantileSummary {
         return half;
     }
 
-    public static double[][] merge(double[][] summary, double[][] more) {
-        for (int level = 0; level < LEVELS; level++) {
+    public static double[][] merge(double[][] first, double[][] more) {
+        double[][] summary = first;
+        for (int level = 0; 1 + level < more.length; level++) {
             if (more[1 + level].length > 0) {
-                carry(summary, more[1 + level].clone(), level);
+                summary = carry(summary, more[1 + level].clone(), level);
             }
         }
         for (int i = 0; i < (int) more[0][FILLED]; i++) {
-            add(summary, more[0][HEAD + i]);
+            summary = add(summary, more[0][HEAD + i]);
         }
         summary[0][MIN] = smaller(summary[0][MIN], more[0][MIN]);
         summary[0][MAX] = Math.max(summary[0][MAX], more[0][MAX]);
         return summary;
     }
 
-    private record Weighted(double number, long weight) {}
-
     public static double[] quantiles(double[][] summary, double[] shares) {
-        List<Weighted> numbers = new ArrayList<>();
-        for (int i = 0; i < (int) summary[0][FILLED]; i++) {
-            numbers.add(new Weighted(summary[0][HEAD + i], 1));
+        double[][] buffers = summary.clone();
+        buffers[0] = Arrays.copyOfRange(summary[0], HEAD, HEAD + (int) summary[0][FILLED]);
+        Arrays.sort(buffers[0]);
+        long total = 0;
+        for (int i = 0; i < buffers.length; i++) {
+            total += buffers[i].length * weight(i);
         }
-        for (int level = 0; level < LEVELS; level++) {
-            for (double number : summary[1 + level]) {
-                numbers.add(new Weighted(number, 1L << level));
-            }
-        }
-        numbers.sort(Comparator.comparingDouble(Weighted::number));
-        long total = numbers.stream().mapToLong(Weighted::weight).sum();
         double[] found = new double[shares.length];
         for (int i = 0; i < shares.length; i++) {
-            found[i] = at(summary, numbers, total, shares[i]);
+            found[i] = at(summary, buffers, total, shares[i]);
         }
         return found;
     }
 
     /** Returns the number at the nearest rank. The minimum and the maximum are exact. */
-    private static double at(double[][] summary, List<Weighted> numbers, long total, double share) {
+    private static double at(double[][] summary, double[][] buffers, long total, double share) {
         if (share == 0) {
             return summary[0][MIN];
         }
@@ -137,13 +133,29 @@ public final class QuantileSummary {
         if ((double) (rank - 1) / total >= share) {
             rank--; // the product was rounded up, as 0.07 * 100 is
         }
-        long below = 0;
-        for (Weighted number : numbers) {
-            below += number.weight();
-            if (below >= rank) {
-                return number.number();
+        return buffers.length == 1 ? buffers[0][(int) rank - 1] : atRank(buffers, rank);
+    }
+
+    /** Merges sorted buffers up to a rank that they reach. */
+    private static double atRank(double[][] buffers, long rank) {
+        int[] next = new int[buffers.length];
+        double number = Double.NaN;
+        for (long below = 0; below < rank; ) {
+            int smallest = -1;
+            for (int i = 0; i < buffers.length; i++) {
+                if (next[i] < buffers[i].length && (smallest < 0 || Double.compare(buffers[i][next[i]], number) < 0)) {
+                    smallest = i;
+                    number = buffers[i][next[i]];
+                }
             }
+            next[smallest]++;
+            below += weight(smallest);
         }
-        return summary[0][MAX];
+        return number;
+    }
+
+    /** Returns how many numbers an element of {@code summary[index]} represents. */
+    private static long weight(int index) {
+        return 1L << Math.max(0, index - 1);
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.testing.Seeds;
 import java.util.Arrays;
@@ -78,6 +79,60 @@ final class ManyValuesTest {
                 assertThat(IntStream.range(0, count).mapToObj(slots::get).toList())
                         .isEqualTo(IntStream.range(0, count).mapToObj(kind).toList());
             }
+        }
+    }
+
+    @Test
+    void fewStringsAreListedAndKeepTheirOrderInASet() {
+        for (int count = 1; count < 30; count++) {
+            Object[] first = DistinctSet.empty();
+            Object[] second = DistinctSet.empty();
+            for (int i = 0; i < 2 * count; i++) {
+                DistinctSet.add(first, "s" + i / 4);
+                DistinctSet.add(second, "s" + i % count);
+            }
+            Object[] all = DistinctSet.merge(first, second);
+            assertThat(all[2] instanceof String[]).isEqualTo(count <= 8);
+            assertThat(DistinctSet.values(all))
+                    .isEqualTo(IntStream.range(0, count).mapToObj(i -> "s" + i).toList());
+            assertThat(DistinctSet.size(all)).isEqualTo(count);
+            assertThat(DistinctSet.size(DistinctSet.add(all, null))).isEqualTo(count + 1L);
+        }
+    }
+
+    @Test
+    void aSparseSketchHasTheRegistersAndTheEstimateOfADenseOne() {
+        Seeds.each("ManyValuesTest#aSparseSketchHasTheRegistersAndTheEstimateOfADenseOne", 100, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            byte[] dense = new byte[4096];
+            byte[] merged = HyperLogLog.empty();
+            for (int part = 0; part < 3; part++) {
+                int count = random.nextInt(1 << random.nextInt(11));
+                byte[] sketch = HyperLogLog.empty();
+                for (int value : random.ints(count, 0, 2_000).toArray()) {
+                    sketch = HyperLogLog.add(sketch, value);
+                    dense = HyperLogLog.add(dense, value);
+                }
+                assertThat(sketch.length).isLessThanOrEqualTo(16 * (count + 1));
+                merged = HyperLogLog.merge(merged, sketch);
+            }
+            assertThat(HyperLogLog.estimate(merged)).isEqualTo(HyperLogLog.estimate(dense));
+            assertThat(HyperLogLog.merge(new byte[4096], merged)).isEqualTo(dense);
+        });
+    }
+
+    @Test
+    void quantileSummariesOfDifferentHeightsMerge() {
+        for (int split : new int[] {1, 1_023, 1_024, 4_096, 9_000, 19_999}) {
+            double[][][] parts = {QuantileSummary.empty(), QuantileSummary.empty()};
+            for (int i = 0; i < 20_000; i++) {
+                int part = i < split ? 0 : 1;
+                parts[part] = QuantileSummary.add(parts[part], i * 7_919 % 20_000);
+            }
+            assertThat(parts[0].length == 1).isEqualTo(split < 1_024);
+            assertThat(QuantileSummary.quantiles(
+                            QuantileSummary.merge(parts[0], parts[1]), new double[] {0, 0.1, 0.5, 0.9999, 1}))
+                    .containsExactly(new double[] {0, 2_000, 10_000, 19_998, 19_999}, within(100.0));
         }
     }
 }
