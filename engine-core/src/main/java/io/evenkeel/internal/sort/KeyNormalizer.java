@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * key is a prefix of another. Immutable.
  *
  * <pre>
- * nullable  0 for null, or 2 if nulls come last; otherwise 1 and the value
- * number    8 bytes for each word, big-endian, with the sign flipped; also dates, times, UUIDs and enums
+ * nullable  0 for null, or 0xFF if nulls come last; otherwise the value, after a 1 if it is a string or a record
+ * number    for each word 0x80 + n, or 0x7F - n if negative, and its n significant bytes, big-endian; also dates, times,
+ *           UUIDs and enums
  * string    b + 1 for each byte of its UTF-8, in which each half of a surrogate pair takes three bytes; then 0
  * decimal   0x80 for zero; otherwise 0xC0 plus the exponent (8 more bytes if that is large), n + 1 for each pair of
  *           digits, then 0; all inverted if negative. So a 64-bit prefix holds at least 12 digits.
@@ -73,7 +74,10 @@ final class KeyNormalizer {
                 return null;
             }
             value = direction.isDescending() ? inverted(value) : value;
-            fields.add(type.kind() == RowType.Kind.NULLABLE ? nullable(column, direction.nullsFirst(), value) : value);
+            fields.add(
+                    type.kind() == RowType.Kind.NULLABLE
+                            ? nullable(type, column, direction.nullsFirst(), value)
+                            : value);
             column += type.columns();
             rest = isLast ? rest : rest.parts().get(1);
         }
@@ -98,7 +102,7 @@ final class KeyNormalizer {
                         : null;
             case NULLABLE -> {
                 Writer value = writer(type.withoutNull(), column + 1);
-                yield value == null ? null : nullable(column, true, value);
+                yield value == null ? null : nullable(type, column, true, value);
             }
             case LOGICAL ->
                 type.type() == BigDecimal.class
@@ -132,12 +136,16 @@ final class KeyNormalizer {
         };
     }
 
-    private static Writer nullable(int flag, boolean nullsFirst, Writer value) {
+    private static Writer nullable(RowType type, int flag, boolean nullsFirst, Writer value) {
+        RowType.Kind kind = type.withoutNull().kind();
+        boolean needsFlag = kind != RowType.Kind.NUMBER && kind != RowType.Kind.LOGICAL;
         return (keys, row, out) -> {
             if (keys.column(flag).get(row) == 0) {
-                out.writeByte(nullsFirst ? 0 : 2);
+                out.writeByte(nullsFirst ? 0 : 0xFF);
             } else {
-                out.writeByte(1);
+                if (needsFlag) {
+                    out.writeByte(1);
+                }
                 value.write(keys, row, out);
             }
         };
@@ -162,9 +170,15 @@ final class KeyNormalizer {
         }
     }
 
+    /** Writes a number whose sign is flipped. It takes few bytes if it is small, so that a 64-bit prefix covers several fields. */
     private static void writeWord(long word, ByteWriter out) {
-        int start = out.skip(Long.BYTES);
-        Words.set(out.array(), start, Long.reverseBytes(word));
+        long number = word ^ Long.MIN_VALUE;
+        long sign = number >> (Long.SIZE - 1);
+        int length = Long.BYTES - Long.numberOfLeadingZeros(number ^ sign) / Byte.SIZE;
+        int start = out.skip(1 + Long.BYTES);
+        out.array()[start] = (byte) ((ZERO + length) ^ (int) sign);
+        Words.set(out.array(), start + 1, Long.reverseBytes(number << (Byte.SIZE * (Long.BYTES - length))));
+        out.truncate(start + 1 + length);
     }
 
     private static void writeString(Vector column, int row, ByteWriter out) {
