@@ -9,6 +9,7 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 /** Encodes booleans, integers and the bits of floating-point numbers. Confined to one thread. */
 final class NumberEncoder extends ValueEncoder {
     private static final int MIN_SLOTS = 16;
+    private static final int MAX_SLOTS_PER_ENTRY = 8;
     private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final PrimitiveTypeName type;
@@ -20,6 +21,11 @@ final class NumberEncoder extends ValueEncoder {
     /** A hash table of the dictionary: each slot has an entry's id plus 1, or 0. */
     private int[] slots = new int[MIN_SLOTS];
 
+    /** Whether the values of the chunk span fewer numbers than there are slots, so that their low bits are a perfect hash. */
+    private boolean isDense;
+
+    private long chunkMin = Long.MAX_VALUE;
+    private long chunkMax = Long.MIN_VALUE;
     private long[] entries = new long[MIN_SLOTS / 2];
     private int entryCount;
 
@@ -78,6 +84,7 @@ final class NumberEncoder extends ValueEncoder {
     @Override
     void completeDictionary() {
         ids = ids.length < count ? new int[count] : ids;
+        chooseHash();
         for (int i = 0; i < count; i++) {
             int slot = find(words[i]);
             ids[i] = slots[slot] == 0 ? addEntry(slot, words[i]) : slots[slot] - 1;
@@ -89,8 +96,31 @@ final class NumberEncoder extends ValueEncoder {
         return ids;
     }
 
+    private void chooseHash() {
+        for (int i = 0; i < count; i++) {
+            chunkMin = Math.min(chunkMin, words[i]);
+            chunkMax = Math.max(chunkMax, words[i]);
+        }
+        long span = chunkMax - chunkMin;
+        boolean wasDense = isDense;
+        isDense = span >= 0 && span < (long) MAX_SLOTS_PER_ENTRY * entries.length;
+        if (isDense != wasDense || (isDense && span >= slots.length)) {
+            index(isDense ? Math.max(MIN_SLOTS, 2 * Integer.highestOneBit((int) span)) : 2 * entries.length);
+        }
+    }
+
+    private void index(int length) {
+        slots = new int[length];
+        for (int id = 0; id < entryCount; id++) {
+            slots[find(entries[id])] = id + 1;
+        }
+    }
+
     private int find(long word) {
         int mask = slots.length - 1;
+        if (isDense) {
+            return (int) word & mask;
+        }
         int slot = (int) ((word * HASH_MULTIPLIER) >>> Long.numberOfLeadingZeros(mask));
         while (slots[slot] != 0 && entries[slots[slot] - 1] != word) {
             slot = (slot + 1) & mask;
@@ -104,9 +134,8 @@ final class NumberEncoder extends ValueEncoder {
         write(entries, entryCount - 1, entryCount, dictionary);
         if (entryCount == entries.length) {
             entries = Arrays.copyOf(entries, 2 * entryCount);
-            slots = new int[2 * entries.length];
-            for (int id = 0; id < entryCount; id++) {
-                slots[find(entries[id])] = id + 1;
+            if (!isDense) {
+                index(2 * entries.length);
             }
         }
         return entryCount - 1;
@@ -175,6 +204,8 @@ final class NumberEncoder extends ValueEncoder {
 
     @Override
     void clearDictionary() {
+        chunkMin = Long.MAX_VALUE;
+        chunkMax = Long.MIN_VALUE;
         entryCount = 0;
         Arrays.fill(slots, 0);
     }
