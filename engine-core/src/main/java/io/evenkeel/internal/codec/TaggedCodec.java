@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The codec that accepts any value, including null: a reference to the codec of the value's class, then the value.
- * The values of a group are written as a list. Immutable.
+ * The values of a group are written as a list. Thread-safe.
  *
  * <p>Never canonical: it also accepts values whose own codecs are not, and its descriptor does not identify them.
  *
@@ -25,12 +25,13 @@ final class TaggedCodec implements Codec<Object> {
     private static final int NULL = 0;
     static final int ITSELF = 63;
     private static final int BY_DESCRIPTOR = 64;
-    private static final StringCodec DESCRIPTORS = new StringCodec();
 
     private final CodecRegistry registry;
+    private final DescriptorCache descriptors;
 
     TaggedCodec(CodecRegistry registry) {
         this.registry = registry;
+        this.descriptors = new DescriptorCache(registry);
     }
 
     void writeReference(Codec<Object> codec, ByteWriter out) {
@@ -40,7 +41,7 @@ final class TaggedCodec implements Codec<Object> {
             out.writeByte(codec.number());
         } else {
             out.writeByte(BY_DESCRIPTOR);
-            DESCRIPTORS.write(codec.descriptor(), out);
+            descriptors.write(codec, out);
         }
     }
 
@@ -51,7 +52,7 @@ final class TaggedCodec implements Codec<Object> {
     private Codec<Object> referenced(int tag, ByteReader in) {
         return switch (tag) {
             case ITSELF -> this;
-            case BY_DESCRIPTOR -> registry.fromDescriptor(DESCRIPTORS.read(in));
+            case BY_DESCRIPTOR -> descriptors.read(in);
             default -> registry.withNumber(tag);
         };
     }
