@@ -141,7 +141,7 @@ final class ColumnValues {
     }
 
     static <R> R recordOf(Row row, Class<R> type) {
-        return new RecordConverter<>(type).apply(row);
+        return RecordConverter.of(type).apply(row);
     }
 
     @SuppressWarnings("unchecked") // a primitive class has the type argument of its wrapper

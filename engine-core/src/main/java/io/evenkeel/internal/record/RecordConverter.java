@@ -20,14 +20,27 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
 
     private static final int MAX_BINDINGS = 1_000;
 
+    private static final ClassValue<RecordConverter<?>> SHARED = new ClassValue<>() {
+        @Override
+        protected RecordConverter<?> computeValue(Class<?> type) {
+            return new RecordConverter<>(type);
+        }
+    };
+
     private final Class<R> type;
     private transient volatile @Nullable Map<Pairing, Binding> bindings;
 
+    /** That of the last top-level row. Threads may race. */
+    private transient @Nullable Binding last;
+
     private record Pairing(ValueType.Row target, Schema source) {}
 
-    /** @param columns the index of each property's column */
+    /**
+     * @param columns the index of each property's column
+     * @param unchanged for each property, the class of the values that need no conversion
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared or modified
-    private record Binding(RowClass rowClass, int[] columns) {}
+    private record Binding(Schema source, RowClass rowClass, int[] columns, Class<?>[] unchanged) {}
 
     /** Rejects a class whose instances cannot be created. */
     public RecordConverter(Class<R> type) {
@@ -35,18 +48,30 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
         this.type = type;
     }
 
-    @Override
-    public R apply(Row row) {
-        return type.cast(record(row, new ValueType.Row(type, Map.of())));
+    /** Returns the converter that all callers share, so that columns are matched once per schema. */
+    @SuppressWarnings("unchecked") // each converter is stored under its class
+    public static <R> RecordConverter<R> of(Class<R> type) {
+        return (RecordConverter<R>) SHARED.get(type);
     }
 
-    private Object record(Row row, ValueType.Row target) {
-        Binding binding = binding(new Pairing(target, row.schema()));
+    @Override
+    public R apply(Row row) {
+        Binding binding = last;
+        if (binding == null || !binding.source().equals(row.schema())) {
+            binding = binding(new Pairing(new ValueType.Row(type, Map.of()), row.schema()));
+            last = binding;
+        }
+        return type.cast(record(row, binding));
+    }
+
+    private Object record(Row row, Binding binding) {
         List<Property> properties = binding.rowClass().properties();
         @Nullable Object[] values = new Object[properties.size()];
         for (int i = 0; i < values.length; i++) {
-            Property property = properties.get(i);
-            values[i] = stored(row.get(binding.columns()[i]), property.type(), property);
+            Object value = row.get(binding.columns()[i]);
+            values[i] = value != null && value.getClass() == binding.unchanged()[i]
+                    ? value
+                    : stored(value, properties.get(i).type(), properties.get(i));
         }
         try {
             return binding.rowClass().create(values);
@@ -68,7 +93,15 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
         RowClass rowClass = pairing.target().rowClass();
         try {
             return new Binding(
-                    rowClass, RecordColumns.of(rowClass).find(pairing.source().names()));
+                    pairing.source(),
+                    rowClass,
+                    RecordColumns.of(rowClass).find(pairing.source().names()),
+                    rowClass.properties().stream()
+                            .map(property -> property.type().javaClass())
+                            .map(stored -> stored.isArray()
+                                    ? Void.class
+                                    : MethodType.methodType(stored).wrap().returnType())
+                            .toArray(Class<?>[]::new));
         } catch (IllegalArgumentException e) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "the row has " + e.getMessage(), e);
         }
@@ -83,7 +116,7 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
             }
             return null;
         } else if (target instanceof ValueType.Row nested && value instanceof Row row) {
-            return record(row, nested);
+            return record(row, binding(new Pairing(nested, row.schema())));
         } else if (target instanceof ValueType.ListOf list && value instanceof List<?> elements) {
             return elements.stream()
                     .map(element -> stored(element, list.element(), property))
