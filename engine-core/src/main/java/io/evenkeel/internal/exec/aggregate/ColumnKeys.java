@@ -39,6 +39,10 @@ final class ColumnKeys {
     private @Nullable RowProjection part;
     private boolean memoizes = true;
     private boolean hasHugeKeys;
+
+    /** Grows if many keys are computed, as when each batch has a dictionary of its own and so starts a new memo. */
+    private long missBalance;
+
     private @Nullable Memo memo;
     private @Nullable Batch gathered;
     private final Batch numbers;
@@ -103,7 +107,10 @@ final class ColumnKeys {
      */
     @Nullable
     Batch evaluate(ColumnRows rows, int start, int count, RowValues values) throws Exception {
-        if (memo != null && (memo.keys.size() > MAX_MEMOIZED_KEYS || memo.keys.bytes() > Batch.MAX_BYTES)) {
+        if (memo != null
+                && (memo.keys.size() > MAX_MEMOIZED_KEYS
+                        || missBalance > 2L * MAX_MEMOIZED_KEYS
+                        || memo.keys.bytes() > Batch.MAX_BYTES)) {
             memo = null;
             memoizes = false;
             plan(rows);
@@ -163,6 +170,7 @@ final class ColumnKeys {
         int known = memo.ids.size();
         long memoizedBytes = 0;
         memo.ids.add(numbers, ids);
+        missBalance += 2L * (memo.ids.size() - known) - count / 2;
         for (; memo.ids.size() > known && position < count; position++) {
             if (ids[position] < 0) {
                 ids[position] = ~ids[position];
