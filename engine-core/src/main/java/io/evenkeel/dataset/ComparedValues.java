@@ -4,7 +4,10 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.SqlOrder;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
+import io.evenkeel.internal.optimizer.ColumnFields;
+import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 
 /**
@@ -28,8 +31,24 @@ final class ComparedValues {
                 : Projections.inTurn(given, new StateFunction(SqlOrder::of));
     }
 
+    /** Does the same for a field of the rows of a plan, whose schema may show that it needs no conversion. */
+    static SerializableFunction<?, ?> of(SerializableFunction<?, ?> field, PlanNode rows) {
+        return isPlainColumn(field, rows) ? field : of(field);
+    }
+
+    private static boolean isPlainColumn(SerializableFunction<?, ?> field, PlanNode rows) {
+        return ColumnFields.typeOf(field, rows)
+                .filter(ColumnFields::isComparedAsItIs)
+                .isPresent();
+    }
+
+    /** Returns the function from the values of a field to the keys by which they are grouped. */
+    static SerializableFunction<Object, Object> conversion(SerializableFunction<?, ?> field, PlanNode rows) {
+        return isPlainColumn(field, rows) ? SameValue.function() : GroupKeys.conversion(field);
+    }
+
     /** Returns the function of the keys by which a field is grouped. */
-    static SerializableFunction<Object, Object> keys(SerializableFunction<?, ?> field) {
-        return Projections.inTurn(Projections.untyped(field), GroupKeys.conversion(field));
+    static SerializableFunction<Object, Object> keys(SerializableFunction<?, ?> field, PlanNode rows) {
+        return Projections.inTurn(Projections.untyped(field), conversion(field, rows));
     }
 }

@@ -253,6 +253,6 @@ abstract sealed class DatasetAggregates<T> extends DatasetOutputs<T> permits Dat
 
     private <R> Dataset<R> aggregated(List<GroupColumn<?, ?>> columns, Serializable result, ResultArguments.Call call) {
         CallSite site = checked("aggregateBy", (Serializable) List.of(columns, result));
-        return new Dataset<>(session, new GroupedColumns(session, site, columns).plan(node, call));
+        return new Dataset<>(session, new GroupedColumns(session, site, node, columns).plan(call));
     }
 }

@@ -46,7 +46,7 @@ final class Distinct {
     static PlanNode byKey(EngineSession session, PlanNode node, SerializableFunction<?, ?> key, CallSite site) {
         Determinism determinism =
                 node.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;
-        return selected(session, node, ComparedValues.keys(key), GroupKeys.FIRST_ROW, determinism, site);
+        return selected(session, node, ComparedValues.keys(key, node), GroupKeys.FIRST_ROW, determinism, site);
     }
 
     /** Returns the one with most digits of the rows that SQL treats as equal, in whichever order they arrive. */

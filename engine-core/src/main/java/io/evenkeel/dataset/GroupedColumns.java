@@ -43,6 +43,7 @@ final class GroupedColumns {
 
     private final EngineSession session;
     private final CallSite site;
+    private final PlanNode source;
     private final List<GroupColumn<?, ?>> columns;
     private final List<SerializableFunction<?, ?>> keys = new ArrayList<>();
     private final List<PartsCombiner.Part> parts = new ArrayList<>();
@@ -56,7 +57,8 @@ final class GroupedColumns {
     /** Pairs a row with its keys, so that an impure key that is read twice is computed once; otherwise the identity. */
     private final SerializableFunction<Object, Object> withKeys;
 
-    GroupedColumns(EngineSession session, CallSite site, List<GroupColumn<?, ?>> columns) {
+    GroupedColumns(EngineSession session, CallSite site, PlanNode source, List<GroupColumn<?, ?>> columns) {
+        this.source = source;
         this.session = session;
         this.site = site;
         this.columns = columns;
@@ -68,7 +70,8 @@ final class GroupedColumns {
                 })
                 .toList();
         boolean areComputedFirst = fields.stream()
-                .anyMatch(field -> !(GroupKeys.conversion(field) instanceof SameValue) && !Purity.isPure(field));
+                .anyMatch(field ->
+                        !(ComparedValues.conversion(field, source) instanceof SameValue) && !Purity.isPure(field));
         this.withKeys = areComputedFirst
                 ? Projections.untyped(new Projections.ToPair<>(SortKey.tuple(fields), SameValue.function()))
                 : SameValue.function();
@@ -82,7 +85,7 @@ final class GroupedColumns {
         for (SerializableFunction<?, ?> field : fields) {
             addKey(
                     areComputedFirst ? keyAt(keys.size(), fields.size()) : Projections.untyped(field),
-                    GroupKeys.conversion(field));
+                    ComparedValues.conversion(field, source));
         }
         if (parts.isEmpty()) {
             parts.add(counting());
@@ -140,8 +143,8 @@ final class GroupedColumns {
     }
 
     /** Returns the results of the groups of some rows. */
-    PlanNode plan(PlanNode input, ResultArguments.Call call) {
-        PlanNode rows = withKeys instanceof SameValue ? input : pipe(input, new MapOperator<>("keys", withKeys));
+    PlanNode plan(ResultArguments.Call call) {
+        PlanNode rows = withKeys instanceof SameValue ? source : pipe(source, new MapOperator<>("keys", withKeys));
         SerializableFunction<Object, Object> key =
                 keys.isEmpty() ? new Projections.Constant<>(0).untyped() : SortKey.tuple(keys);
         PlanNode groups = parts.stream().anyMatch(DistinctCounts::isDistinct)

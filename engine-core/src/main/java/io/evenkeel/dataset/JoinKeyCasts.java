@@ -3,12 +3,16 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.SqlKeys;
+import io.evenkeel.internal.lambda.CompleteKey;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
 
@@ -21,6 +25,13 @@ import java.util.Optional;
 record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right) {
 
     private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
+
+    /** Returns the conversions for keys that are columns of one {@linkplain ColumnFields#isComparedAsItIs plain} type on both sides. */
+    static JoinKeyCasts ofColumns(ColumnType type) {
+        SerializableFunction<Object, Object> cast =
+                type.fields().isPresent() ? new CompleteKey() : SameValue.function();
+        return new JoinKeyCasts(cast, cast);
+    }
 
     static JoinKeyCasts of(CallSite site, FieldType left, FieldType right) {
         if (left.type() == Pair.class
@@ -58,7 +69,13 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
         if (SqlKeys.isScalar(type)) {
             return new StateFunction(SqlKeys::ofScalar);
         }
-        return SqlKeys.convertsInJoin(type) ? ANY : SameValue.function();
+        if (!SqlKeys.convertsInJoin(type)) {
+            return SameValue.function();
+        }
+        boolean isFlat = RecordShape.of(type).components().stream()
+                .map(RecordShape.Component::type)
+                .allMatch(part -> part.isPrimitive() || part.isEnum() || ConstantClasses.isValue(part));
+        return isFlat && !SqlKeys.converts(type) ? new CompleteKey() : ANY;
     }
 
     /** Returns whether the class decides how values are compared; the sides of a pair may have any classes. */

@@ -65,8 +65,8 @@ final class Pivot {
         // Unlike the fields of a record, the sides of a pair are shuffled in columns of their actual types.
         Dataset<Pair<Object, Pair<Object, Object>>> cells = new Dataset<>(
                 rows.session,
-                new GroupedColumns(rows.session, site, parts)
-                        .plan(rows.node, of -> row -> Pair.of(of.first(row), Pair.of(of.second(row), of.third(row)))));
+                new GroupedColumns(rows.session, site, rows.node, parts)
+                        .plan(of -> row -> Pair.of(of.first(row), Pair.of(of.second(row), of.third(row)))));
         boolean findsValues = given == null;
         Survey all = new Survey(findsValues);
         if (findsValues || !all.addDeclared(key, column, aggregator.finish())) {

@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.sort.Ordering;
 import java.util.ArrayList;
@@ -14,12 +15,12 @@ import java.util.List;
 record SortKey(SerializableFunction<Object, Object> function, KeyOrder order) {
 
     /** Returns the key of the fields of several orderings, the most significant first. */
-    static SortKey of(List<Ordering<?>> orderings) {
+    static SortKey of(List<Ordering<?>> orderings, PlanNode rows) {
         List<Ordering.SortField<?>> fields = new ArrayList<>();
         orderings.forEach(ordering -> fields.addAll(ordering.fields()));
         return new SortKey(
                 tuple(fields.stream()
-                        .<SerializableFunction<?, ?>>map(field -> ComparedValues.of(field.function()))
+                        .<SerializableFunction<?, ?>>map(field -> ComparedValues.of(field.function(), rows))
                         .toList()),
                 new KeyOrder(fields.stream()
                         .map(field -> new KeyOrder.Direction(field.isDescending(), field.nullsFirst()))

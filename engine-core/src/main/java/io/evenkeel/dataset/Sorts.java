@@ -28,7 +28,7 @@ final class Sorts {
     private Sorts() {}
 
     static PlanNode byFields(Dataset<?> rows, CallSite site, List<Ordering<?>> orderings) {
-        SortKey key = SortKey.of(orderings);
+        SortKey key = SortKey.of(orderings, rows.node);
         return byKey(rows, site, key.function(), key.order());
     }
 

@@ -41,8 +41,10 @@ public final class WindowedDataset<T> {
     WindowedDataset(
             Dataset<T> rows, @Nullable SerializableFunction<? super T, ?> key, @Nullable Ordering<? super T> order) {
         this.rows = rows;
-        this.key = key == null ? new Projections.Constant<Object, Long>(0L).untyped() : ComparedValues.keys(key);
-        this.order = order == null ? null : SortKey.of(List.of(order));
+        this.key = key == null
+                ? new Projections.Constant<Object, Long>(0L).untyped()
+                : ComparedValues.keys(key, rows.node);
+        this.order = order == null ? null : SortKey.of(List.of(order), rows.node);
     }
 
     /** Returns the result of a function of each row and one window function. */

@@ -134,7 +134,8 @@ final class RowScansTest {
         checkReads(
                 rows, "reads id, count\n", row -> (row.getLong("id") > 9 ? row.with("count", 1L) : row).get("count"));
         checkReads(rows, "reads all", row -> row.with("count", 1L).rename("id", "key"));
-        checkReads(rows, "reads all", row -> row.drop("id").get("country"));
+        checkReads(rows, "reads country\n", row -> row.drop("id").get("country"));
+        checkReads(rows, "reads day\n", row -> row.select("id", "day").select("day"));
         assertThatThrownBy(() -> rows.map(row -> row.get("nothing")).collect())
                 .hasMessageContaining("the columns are id, count, ratio");
     }

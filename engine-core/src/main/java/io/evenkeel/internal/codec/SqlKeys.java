@@ -4,6 +4,8 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Converts values to keys that have {@link StructuralEquality} if SQL treats the values as equal: numbers of any class and
@@ -110,7 +113,7 @@ public final class SqlKeys {
     }
 
     private static Object of(Object value, Use use) {
-        if (value == null || value instanceof String || value instanceof Long) {
+        if (value == null || isOwnKey(value)) {
             return value;
         } else if (value instanceof Number number) {
             return ofNumber(number);
@@ -128,6 +131,16 @@ public final class SqlKeys {
             return optional.map(present -> of(present, use));
         }
         return use == Use.VALUE || use == Use.JOIN ? SqlOrder.asInstant(value) : value;
+    }
+
+    /** Tests for common classes, which is much faster than finding that a class does not implement an interface. */
+    private static boolean isOwnKey(Object value) {
+        return value instanceof String
+                || value instanceof Long
+                || value instanceof LocalDate
+                || value instanceof Instant
+                || value instanceof Boolean
+                || value instanceof UUID;
     }
 
     private static Object ofRow(Row row, Use use) {
@@ -221,9 +234,10 @@ public final class SqlKeys {
         return hasNull(value) ? null : of(value, Use.JOIN);
     }
 
-    private static boolean hasNull(Object value) {
-        if (value == null) {
-            return true;
+    /** Returns whether a join key or one of its components is null. */
+    public static boolean hasNull(Object value) {
+        if (value == null || isOwnKey(value) || value instanceof Number) {
+            return value == null;
         } else if (value instanceof Pair<?, ?> pair) {
             return hasNull(pair.key()) || hasNull(pair.value());
         } else if (value instanceof Record && hasComponents(value.getClass())) {
@@ -233,8 +247,12 @@ public final class SqlKeys {
                 }
             }
         } else if (value instanceof Row row) {
-            return row.values().contains(null);
-        } else if (!(value instanceof String || value instanceof Number) && value instanceof List<?> list) {
+            for (int i = 0; i < row.schema().size(); i++) {
+                if (row.get(i) == null) {
+                    return true;
+                }
+            }
+        } else if (value instanceof List<?> list) {
             for (Object element : list) {
                 if (hasNull(element)) {
                     return true;

@@ -90,6 +90,10 @@ public record ComputedColumns(
             Class<?>[] all = stored.types();
             types.addAll(Arrays.asList(all).subList(first + types.size(), all.length));
             return stored;
+        } else if (form instanceof RowForm.OrNull nullable && nullable.number() == Projection.COMPUTED) {
+            int flag = first + types.size();
+            types.add(boolean.class);
+            return new RowForm.OrNull(flag, numbered(nullable.form(), first, types));
         }
         return mapParts(form, part -> numbered(part, first, types)).orElse(form);
     }
@@ -101,9 +105,11 @@ public record ComputedColumns(
         return mapParts(form, part -> onlyNew(part, first)).orElse(form);
     }
 
-    /** Returns a record or a {@code Row} with other parts; empty for any other form. */
+    /** Returns a record, a {@code Row} or a nullable value with other parts; empty for any other form. */
     private static Optional<RowForm> mapParts(RowForm form, UnaryOperator<RowForm> change) {
-        if (form instanceof RowForm.Elements row) {
+        if (form instanceof RowForm.OrNull nullable) {
+            return Optional.of(new RowForm.OrNull(nullable.number(), change.apply(nullable.form())));
+        } else if (form instanceof RowForm.Elements row) {
             return Optional.of(new RowForm.Elements(
                     row.type(), row.parts().stream().map(change).toList(), row.schema()));
         }

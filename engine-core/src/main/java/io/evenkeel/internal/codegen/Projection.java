@@ -123,12 +123,18 @@ final class Projection {
             }
             return new Struct(shape, parts);
         }
+        RowForm present = value instanceof Value.Choice choice ? layoutOrNull(choice, declared) : null;
+        if (present != null) {
+            computes = true;
+            return new RowForm.OrNull(COMPUTED, present);
+        }
         if (value instanceof Value.Selected some) {
             return layout(some.value(), declared).only(some.read());
         }
-        RowForm changed = value instanceof Value.ChangedRow ? rowLayout(value) : null;
+        RowForm changed =
+                value instanceof Value.ChangedRow || value instanceof Value.NarrowedRow ? rowLayout(value) : null;
         if (changed != null && fits(changed, declared)) {
-            computes = true;
+            computes |= !(value instanceof Value.NarrowedRow some && some.row() instanceof Value.Input);
             return changed;
         }
         RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
@@ -151,8 +157,25 @@ final class Projection {
         return new Column(COMPUTED, isKnown ? known : declared);
     }
 
+    /** Returns the layout of the one record or {@code Row} that a value is unless it is null; null for any other choice. */
+    private @Nullable RowForm layoutOrNull(Value.Choice choice, Class<?> declared) {
+        List<Value> others = choice.alternatives().stream()
+                .filter(value -> value != Value.Special.NULL)
+                .toList();
+        Value only = others.get(0);
+        if (others.size() > 1 || !declared.isAssignableFrom(only.type())) {
+            return null;
+        }
+        return only instanceof Value.Struct
+                ? layout(only, declared)
+                : only instanceof Value.NarrowedRow ? rowLayout(only) : null;
+    }
+
     /** Returns the layout of a {@code Row} of the input after some changes; null if its schema is unknown, or a change fails. */
     private RowForm.@Nullable Elements rowLayout(Value value) {
+        if (value instanceof Value.NarrowedRow some) {
+            return narrowed(rowLayout(some.row()), some);
+        }
         if (!(value instanceof Value.ChangedRow change)) {
             return value instanceof Value.Input input && find(input, rows) instanceof RowForm.Elements row ? row : null;
         }
@@ -169,6 +192,20 @@ final class Projection {
                     new Column(COMPUTED, schema.typeOf(change.column()).javaClass()));
         }
         return new RowForm.Elements(before.type(), parts.subList(0, schema.size()), schema);
+    }
+
+    private static RowForm.@Nullable Elements narrowed(RowForm.@Nullable Elements row, Value.NarrowedRow some) {
+        Schema before = row == null ? null : row.schema();
+        Schema after = before == null ? null : some.schema(before).orElse(null);
+        if (row == null || before == null || after == null || after.size() == 0) {
+            return null;
+        }
+        return new RowForm.Elements(
+                row.type(),
+                after.names().stream()
+                        .map(name -> row.parts().get(before.indexOf(name)))
+                        .toList(),
+                after);
     }
 
     private static @Nullable Schema changed(Schema schema, Value.ChangedRow change) {

@@ -28,6 +28,15 @@ final class EngineFunctions {
         if (function instanceof SelectedParts selection) {
             return Optional.of(values.bounded(new Value.Selected(argument, selection.read())));
         }
+        if (function instanceof CompleteKey) {
+            if (argument instanceof Value.Struct key) {
+                key.parts().forEach(findings::inspect);
+            } else {
+                findings.consume(argument);
+            }
+            findings.branches();
+            return Optional.of(values.merge(argument, Special.NULL));
+        }
         if (function instanceof Reflective) {
             return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.record.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,11 @@ public interface InputShape extends ClassScopedCache.Key {
     /** Returns whether the values are {@code Row}s with this column, which holds the values of its part without a conversion. */
     default boolean hasTypedColumn(String name) {
         return false;
+    }
+
+    /** Returns the schema if the values are {@code Row}s that all have it; otherwise null. */
+    default @Nullable Schema schema() {
+        return null;
     }
 
     @Override

@@ -275,8 +275,15 @@ final class MethodInterpreter extends Interpreter<Value> {
                 yield new Computed(int.class);
             }
             case Opcodes.NEWARRAY -> array(ARRAYS.get(((IntInsnNode) next).operand - Opcodes.T_BOOLEAN), value);
-            case Opcodes.ANEWARRAY ->
-                array(ClassFiles.load(((TypeInsnNode) next).desc, owner).arrayType(), value);
+            case Opcodes.ANEWARRAY -> {
+                Value names = LiteralNames.of(next);
+                yield names != null
+                        ? names
+                        : array(
+                                ClassFiles.load(((TypeInsnNode) next).desc, owner)
+                                        .arrayType(),
+                                value);
+            }
             case Opcodes.ARRAYLENGTH, Opcodes.ATHROW -> {
                 findings.mayThrow();
                 yield values.compute(int.class, value);
@@ -351,6 +358,9 @@ final class MethodInterpreter extends Interpreter<Value> {
 
     @Override
     public Value ternaryOperation(AbstractInsnNode next, Value array, Value index, Value element) {
+        if (array instanceof Value.Names) {
+            return new Computed(void.class);
+        }
         findings.mayThrow();
         findings.stores(element);
         return JdkCalls.isLocalContainer(array) && JdkCalls.isInert(element)

@@ -4,8 +4,10 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,11 @@ final class RowCalls {
         Value column = isGetter(method) ? typedColumn(method, arguments, findings, values) : null;
         if (column != null) {
             return column;
+        } else if (arguments.size() == 2 && arguments.get(1) instanceof Value.Names literal) {
+            return values.bounded(narrowed(
+                    new Value.NarrowedRow(
+                            arguments.get(0), literal.names(), method.getName().equals("drop")),
+                    findings));
         }
         boolean isPure = !method.getName().equals("to")
                 && IntStream.range(0, method.getParameterCount())
@@ -55,6 +62,18 @@ final class RowCalls {
         return values.compute(
                 method.getReturnType(),
                 arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
+    }
+
+    /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */
+    private static Value narrowed(Value.NarrowedRow call, Findings findings) {
+        InputShape shape = call.row() instanceof Input row ? findings.shapeOf(row) : null;
+        Optional<Schema> schema =
+                Optional.ofNullable(shape).map(InputShape::schema).flatMap(call::schema);
+        if (schema.isEmpty()) {
+            findings.mayThrow();
+            return call;
+        }
+        return new Value.NarrowedRow(call.row(), schema.get().names(), false);
     }
 
     private static boolean isGetter(Method method) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,6 +117,49 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
                 parts.merge(PartsRead.column(former), ofColumn, PartsRead::and);
             }
             return row.reads(new PartsRead(ofThis.isAll(), parts));
+        }
+
+        @Override
+        public int weight() {
+            return 1 + row.weight();
+        }
+    }
+
+    /** An array of {@link LiteralNames}. */
+    record Names(List<String> names) implements Value {
+        @Override
+        public Class<?> type() {
+            return String[].class;
+        }
+    }
+
+    /**
+     * A {@code Row} with some columns of another one.
+     *
+     * @param drops whether the names are those of the other columns
+     */
+    record NarrowedRow(Value row, List<String> names, boolean drops) implements Value {
+        @Override
+        public Class<?> type() {
+            return Row.class;
+        }
+
+        /** Returns its schema, given that of the other row; empty if the call fails, or repeats a name. */
+        public Optional<Schema> schema(Schema before) {
+            String[] all = names.toArray(String[]::new);
+            return names.stream().filter(before::has).distinct().count() < all.length
+                    ? Optional.empty()
+                    : Optional.of(drops ? before.drop(all) : before.select(all));
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            if (drops || !ofThis.isAll()) {
+                return row.reads(ofThis);
+            }
+            Map<String, PartsRead> parts = new HashMap<>();
+            names.forEach(name -> parts.put(PartsRead.column(name), PartsRead.ALL));
+            return row.reads(new PartsRead(false, parts));
         }
 
         @Override

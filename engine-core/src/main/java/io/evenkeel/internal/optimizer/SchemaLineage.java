@@ -250,10 +250,23 @@ public final class SchemaLineage {
             } else if (step instanceof Projections.PairKey<?, ?>) {
                 result = Known.of(result.key());
             } else {
-                result = Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step));
+                result = Known.of(
+                        step instanceof Projections.PairValue<?, ?> ? result.value() : mapped(step, result.own()));
             }
         }
         return result;
+    }
+
+    /** A selection of columns needs no placeholder. It does not count as proven, because set operations match its columns by position. */
+    private List<Schema> mapped(SerializableFunction<?, ?> function, List<Schema> input) {
+        List<Schema> produced = produced(function);
+        return produced.contains(PLACEHOLDER) && input.size() == 1 && !input.contains(PLACEHOLDER)
+                ? ColumnFields.typeOf(function, input.get(0))
+                        .filter(ColumnFields::isComparedAsItIs)
+                        .flatMap(ColumnType::fields)
+                        .map(List::of)
+                        .orElse(produced)
+                : produced;
     }
 
     private List<Schema> produced(SerializableFunction<?, ?> function) {

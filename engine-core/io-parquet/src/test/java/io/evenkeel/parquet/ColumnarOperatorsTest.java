@@ -1,0 +1,307 @@
+package io.evenkeel.parquet;
+
+import static io.evenkeel.dataset.WindowFunctions.denseRank;
+import static io.evenkeel.dataset.WindowFunctions.lag;
+import static io.evenkeel.dataset.WindowFunctions.rank;
+import static io.evenkeel.dataset.WindowFunctions.rowNumber;
+import static io.evenkeel.dataset.WindowFunctions.running;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.aggregate.FieldAggregators;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.sort.Ordering;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Operators that keep rows in columns return what plain Java does. The task events show that no row became an object. */
+@SuppressWarnings("NullAway") // values may be null
+final class ColumnarOperatorsTest {
+    private static final int ROWS = 12_000;
+    private static final Duration GAP = Duration.ofMillis(2_500);
+
+    record Visit(long id, int user, Instant time, Integer score, String page) {}
+
+    record Result(long id, long number, long rank, long dense, String previous, Long total) {}
+
+    record Key(int user, String page) {}
+
+    @TempDir
+    private static Path directory;
+
+    private static final LongAdder ROW_WISE = new LongAdder();
+    private static final List<Visit> ALL = generate();
+    private static EngineSession session;
+    private static Dataset<Visit> visits;
+    private static Dataset<Row> rows;
+
+    /** User 0 has more rows than a batch, and the others about 20. */
+    private static List<Visit> generate() {
+        SplittableRandom random = new SplittableRandom(1);
+        return LongStream.range(0, ROWS)
+                .mapToObj(id -> new Visit(
+                        id,
+                        id % 5 < 2 ? 0 : 1 + random.nextInt(350),
+                        Instant.ofEpochMilli(500L * random.nextInt(-50, 50)),
+                        id % 7 == 0 ? null : random.nextInt(9),
+                        id % 11 == 0 ? null : "é" + random.nextInt(40)))
+                .toList();
+    }
+
+    @BeforeAll
+    static void start() {
+        session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "1")
+                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskRowsCounted counted) {
+                        ROW_WISE.add(counted.rowWiseRows());
+                    }
+                })
+                .build();
+        String input = directory.resolve("visits").toString();
+        ParquetFiles.write(session.of(ALL).coalesce(1), input).saveRecords(Visit.class);
+        visits = ParquetFiles.read(session, input).records(Visit.class);
+        rows = ParquetFiles.read(session, input).records();
+    }
+
+    @AfterAll
+    static void stop() {
+        session.close();
+    }
+
+    /** Writes and reads a result. The short batches at the ends of inputs are processed row by row. */
+    private static <T> List<T> inColumns(Dataset<T> result, Class<T> type) {
+        String output = directory.resolve("output").toString();
+        ROW_WISE.reset();
+        ParquetFiles.write(result, output).overwrite(true).saveRecords(type);
+        assertThat(ROW_WISE.sum()).isLessThan(ROWS / 5);
+        return ParquetFiles.read(session, output).records(type).collect();
+    }
+
+    private static Collection<List<Visit>> groups(Comparator<Visit> order) {
+        return ALL.stream()
+                .sorted(order)
+                .collect(Collectors.groupingBy(Visit::user))
+                .values();
+    }
+
+    private static void assertSameRows(List<?> actual, List<?> expected) {
+        assertThat(actual.stream().map(String::valueOf).sorted().toList())
+                .isEqualTo(expected.stream().map(String::valueOf).sorted().toList());
+    }
+
+    private static List<Result> windowResults(boolean hasPrevious) {
+        List<Result> expected = new ArrayList<>();
+        for (List<Visit> group :
+                groups(Comparator.comparing(Visit::score, Comparator.nullsLast(Comparator.<Integer>reverseOrder())))) {
+            long rank = 0;
+            long dense = 0;
+            long total = 0;
+            for (int i = 0; i < group.size(); i++) {
+                Visit visit = group.get(i);
+                if (i == 0 || !Objects.equals(visit.score(), group.get(i - 1).score())) {
+                    rank = i + 1L;
+                    dense++;
+                    total += group.stream()
+                            .filter(peer -> Objects.equals(peer.score(), visit.score()))
+                            .mapToLong(Visit::id)
+                            .sum();
+                }
+                expected.add(new Result(
+                        visit.id(),
+                        i + 1L,
+                        rank,
+                        dense,
+                        hasPrevious && i > 0 ? group.get(i - 1).page() : null,
+                        total));
+            }
+        }
+        return expected;
+    }
+
+    private static Dataset<Result> window(Dataset<Visit> input, SerializableFunction<Visit, String> shifted) {
+        return input.window(Visit::user, Ordering.descending(Visit::score))
+                .select(
+                        rowNumber(),
+                        rank(),
+                        denseRank(),
+                        lag(shifted),
+                        running(FieldAggregators.sumLong(Visit::id)),
+                        (visit, number, rank, dense, previous, total) ->
+                                new Result(visit.id(), number, rank, dense, previous, total));
+    }
+
+    @Test
+    void smallWindowPartitions() {
+        assertSameRows(
+                inColumns(window(visits.filter(visit -> visit.user() > 0), Visit::page), Result.class),
+                windowResults(true).stream().filter(row -> row.id() % 5 >= 2).toList());
+    }
+
+    @Test
+    void aLargePartitionContinuesRowByRowFromItsFirstString() {
+        assertSameRows(window(visits, Visit::page).collect(), windowResults(true));
+        assertSameRows(window(visits, visit -> null).collect(), windowResults(false));
+    }
+
+    @Test
+    void aFieldThatFailsOnlyForRowsThatNoOffsetReachesDoesNotFailTheJob() {
+        Dataset<Visit> small = visits.filter(visit -> visit.user() > 0);
+        assertThat(small.window(Visit::id, Ordering.ascending(Visit::time))
+                        .select(lag((Visit visit) -> visit.page().length()), (visit, length) -> length)
+                        .collect())
+                .hasSize(ROWS * 3 / 5)
+                .containsOnlyNulls();
+    }
+
+    @Test
+    void sessionsOfSmallAndLargePartitions() {
+        List<Visit> expected = new ArrayList<>();
+        for (List<Visit> group : groups(Comparator.comparing(Visit::time))) {
+            Instant start = Instant.MIN;
+            Instant last = Instant.MIN;
+            for (Visit visit : group) {
+                start = last.plus(GAP).isBefore(visit.time()) ? visit.time() : start;
+                last = visit.time();
+                expected.add(new Visit(visit.id(), visit.user(), start, visit.score(), visit.page()));
+            }
+        }
+        assertSameRows(
+                inColumns(
+                        visits.keyBy(Visit::user)
+                                .sessions(Visit::time, GAP)
+                                .map(row -> new Visit(
+                                        row.value().id(),
+                                        row.key().left(),
+                                        row.key().right(),
+                                        row.value().score(),
+                                        row.value().page())),
+                        Visit.class),
+                expected);
+    }
+
+    @Test
+    void sortedGroupsKeepTheOrderOfTies() {
+        assertSameRows(
+                visits.keyBy(Visit::user)
+                        .sortedGroups(Visit::page)
+                        .map(group -> StreamSupport.stream(group.value().spliterator(), false)
+                                .toList())
+                        .collect(),
+                List.copyOf(groups(
+                        Comparator.comparing(Visit::page, Comparator.nullsFirst(Comparator.<String>naturalOrder())))));
+    }
+
+    @Test
+    void aJoinKeyWithANullComponentMatchesNothing() {
+        Set<Key> keys = ALL.stream()
+                .filter(visit -> visit.id() % 3 == 0 && visit.page() != null)
+                .map(visit -> new Key(visit.user(), visit.page()))
+                .collect(Collectors.toSet());
+        List<Visit> expected = ALL.stream()
+                .filter(visit -> !keys.contains(new Key(visit.user(), visit.page())))
+                .toList();
+        List<SerializableFunction<Visit, ?>> functions =
+                List.of(visit -> new Key(visit.user(), visit.page()), visit -> Pair.of(visit.user(), visit.page()));
+        for (SerializableFunction<Visit, ?> key : functions) {
+            assertSameRows(
+                    inColumns(visits.antiJoin(visits.filter(visit -> visit.id() % 3 == 0), key, key), Visit.class),
+                    expected);
+        }
+        SerializableFunction<Row, Row> columns = row -> row.select("user", "page");
+        assertSameRows(
+                rows.antiJoin(rows.filter(row -> row.getLong("id") % 3 == 0), columns, columns)
+                        .toRecords(Visit.class)
+                        .collect(),
+                expected);
+    }
+
+    @Test
+    void selectedColumnsAreTheirOwnKeys() {
+        List<Key> expected = ALL.stream()
+                .map(visit -> new Key(visit.user(), visit.page()))
+                .distinct()
+                .toList();
+        Dataset<Key> distinct = rows.map(row -> row.drop("id", "time", "score"))
+                .distinct()
+                .map(row -> new Key(row.getInt("user"), row.getString("page")));
+        assertSameRows(inColumns(distinct, Key.class), expected);
+        Dataset<Key> grouped = rows.aggregateBy(
+                FieldAggregators.key(row -> row.select("page", "user")),
+                FieldAggregators.count(),
+                (key, count) -> key.to(Key.class));
+        assertThat(grouped.explain()).doesNotContain("original keys");
+        assertSameRows(grouped.collect(), expected);
+        assertThatThrownBy(() ->
+                        rows.map(row -> row.select("id", "id")).repartition(1).count())
+                .hasMessageContaining("two columns named 'id'");
+        assertThatThrownBy(
+                        () -> rows.map(row -> row.drop("other")).repartition(1).count())
+                .hasMessageContaining("no column 'other'");
+    }
+
+    @Test
+    void aLimitPassesWholeBatches() {
+        assertThat(inColumns(visits.limit(ROWS + 1), Visit.class)).isEqualTo(ALL);
+        for (int limit : new int[] {5_119, 5_120, 5_121}) {
+            assertThat(visits.limit(limit).collect()).isEqualTo(ALL.subList(0, limit));
+        }
+    }
+
+    @Test
+    void aDistinctCountBesideOtherAggregatesGroupsByItsValues() {
+        KeyedDataset<Integer, Pair<Long, Long>> counts = visits.keyBy(Visit::user)
+                .mapValues(Visit::page)
+                .aggregate(Aggregators.both(Aggregators.count(), Aggregators.countDistinct()));
+        assertThat(counts.explain().lines().filter(line -> line.strip().startsWith("exchange")))
+                .hasSize(2);
+        assertSameRows(
+                counts.withPartitions(3).collect(),
+                groups(Comparator.comparing(Visit::id)).stream()
+                        .map(group -> Pair.of(
+                                group.get(0).user(),
+                                Pair.of(
+                                        group.size(),
+                                        group.stream()
+                                                .map(Visit::page)
+                                                .distinct()
+                                                .count())))
+                        .toList());
+    }
+
+    @Test
+    void firstKeepsItsRowsInColumns() {
+        assertSameRows(
+                inColumns(
+                        visits.keyBy(visit -> visit.id() % 5_000)
+                                .aggregate(Aggregators.first())
+                                .values(),
+                        Visit.class),
+                ALL.subList(0, 5_000));
+    }
+}
