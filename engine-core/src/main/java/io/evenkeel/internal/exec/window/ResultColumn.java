@@ -20,13 +20,15 @@ final class ResultColumn {
 
     /** Returns whether a result may be added. Others can be mutable, not serializable, or too large to hold many. */
     boolean accepts(@Nullable Object result) {
-        if (result == null || result.getClass() == known) {
+        if (values.isFull()) { // a decimal can have any length
+            return false;
+        } else if (result == null || result.getClass() == known) {
             return true;
         }
-        boolean hasFixedWidth = Primitives.unbox(result.getClass()).isPrimitive()
+        boolean isScalar = Primitives.unbox(result.getClass()).isPrimitive()
                 || LogicalType.ofValue(result).isPresent();
-        known = hasFixedWidth ? result.getClass() : known;
-        return hasFixedWidth;
+        known = isScalar ? result.getClass() : known;
+        return isScalar;
     }
 
     void add(@Nullable Object result) {
