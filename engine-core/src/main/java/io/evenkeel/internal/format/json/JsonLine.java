@@ -14,7 +14,9 @@ import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
 import java.io.StringWriter;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -63,15 +65,18 @@ final class JsonLine {
         /** What precedes each value: a comma unless it is the first, the name and a colon. */
         private final byte[][] prefixes;
 
-        /** The rows within each property. A class may contain itself, and each reader holds its current row. */
-        private final Nested[] nested;
+        private final Nested nested;
 
         Fields(List<Property> properties) {
+            this(properties, new Nested());
+        }
+
+        private Fields(List<Property> properties, Nested nested) {
             this.reader = new ObjectFields(properties);
             this.columns = properties.stream().map(FieldValues::new).toArray(FieldValues[]::new);
             this.types = properties.stream().map(Property::type).toArray(ValueType[]::new);
             this.prefixes = new byte[types.length][];
-            this.nested = properties.stream().map(property -> new Nested()).toArray(Nested[]::new);
+            this.nested = nested;
             int start = line.position();
             for (int i = 0; i < types.length; i++) {
                 appendName(i, properties.get(i).column());
@@ -85,7 +90,7 @@ final class JsonLine {
             reader.load(row);
             for (int i = 0; i < types.length; i++) {
                 line.writeBytes(prefixes[i], 0, prefixes[i].length);
-                append(reader.get(i), types[i], nested[i], depth + 1);
+                append(reader.get(i), types[i], nested, depth + 1);
             }
             line.writeByte('}');
         }
@@ -104,20 +109,24 @@ final class JsonLine {
                 int start = line.position();
                 if (!appendWords(columns[i], row)) {
                     line.truncate(start);
-                    append(columns[i].value(row), types[i], nested[i], 1);
+                    append(columns[i].value(row), types[i], nested, 1);
                 }
             }
             line.writeByte('}');
         }
     }
 
-    /** The fields of the one row type that a property has, directly or within lists and maps. They are created for its first row. */
+    /** The fields of the rows within one top-level row type. They are discarded with it when the schema changes. */
     private final class Nested {
-        private @Nullable Fields fields;
+        /** By depth, because a class may contain itself, and its reader holds the current row. */
+        private final List<IdentityHashMap<ValueType.Row, Fields>> byDepth = new ArrayList<>();
 
-        Fields of(ValueType.Row type) {
-            fields = fields == null ? new Fields(type.rowClass().properties()) : fields;
-            return fields;
+        Fields of(ValueType.Row type, int depth) {
+            while (byDepth.size() <= depth) {
+                byDepth.add(new IdentityHashMap<>());
+            }
+            return byDepth.get(depth)
+                    .computeIfAbsent(type, row -> new Fields(row.rowClass().properties(), this));
         }
     }
 
@@ -166,7 +175,7 @@ final class JsonLine {
 
     private boolean appendComposed(Object value, ValueType type, Nested nested, int depth) {
         if (type instanceof ValueType.Row row && isInstance(row, value)) {
-            nested.of(row).appendObject(value, depth);
+            nested.of(row, depth).appendObject(value, depth);
             return true;
         } else if (value instanceof Record) {
             return false;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
@@ -21,6 +22,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +31,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -485,5 +489,36 @@ class JsonLinesTest {
             case 6 -> List.of(random.nextLong(), "x", map(random, depth + 1));
             default -> map(random, depth + 1);
         };
+    }
+
+    record Tree(
+            @Nullable Tree a,
+            @Nullable Tree b,
+            @Nullable Tree c,
+            @Nullable Tree d) {}
+
+    /** Returns a tree with one path, which two bits per level choose. */
+    private static Tree path(int bits, int depth) {
+        @Nullable Tree[] children = new Tree[4];
+        children[bits & 3] = depth == 0 ? null : path(bits >> 2, depth - 1);
+        return new Tree(children[0], children[1], children[2], children[3]);
+    }
+
+    private long bytesAllocatedToWrite(List<Tree> trees) throws Exception {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Path file = write(trees);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(records(Files.readString(file), Tree.class)).isEqualTo(trees);
+        return allocated;
+    }
+
+    @Test
+    void theWriterKeepsNoStateForEachPathOfARecursiveRecord() throws Exception {
+        long onePath = bytesAllocatedToWrite(Collections.nCopies(1_000, path(0, 7)));
+        long manyPaths = bytesAllocatedToWrite(
+                IntStream.range(0, 1_000).mapToObj(bits -> path(bits, 7)).toList());
+
+        assertThat(manyPaths).isLessThan(onePath + (1 << 20));
     }
 }
