@@ -37,39 +37,72 @@ public final class SegmentSort {
      * @return false if the keys can only be compared as objects
      */
     public boolean sort(Batch keys, int[] starts, int[] into) {
-        if (!addFields(keys) && !useRanks(keys)) {
-            return false;
+        int fields = addFields(keys);
+        boolean isSorted = fields == order.fields().size();
+        if (fields > 0) {
+            sortSegments(keys.size(), starts);
+            // A last field that only breaks ties, such as a string id, is often not needed.
+            isSorted = isSorted || !hasTies(starts);
         }
-        pack(keys.size());
+        if (!isSorted) {
+            if (!useRanks(keys)) {
+                return false;
+            }
+            sortSegments(keys.size(), starts);
+        }
+        copyPositions(keys.size(), into);
+        return true;
+    }
+
+    private void sortSegments(int count, int[] starts) {
+        pack(count);
         PointerSort.Ties ties = isExact ? null : this::compare;
         for (int segment = 1; segment < starts.length; segment++) {
             if (starts[segment] - starts[segment - 1] > 1) {
                 PointerSort.sort(pairs, starts[segment - 1], starts[segment], work, ties);
             }
         }
-        copyPositions(keys.size(), into);
-        return true;
     }
 
-    /** Returns whether the key at an index of the last result equals the one before it. */
+    private boolean hasTies(int[] starts) {
+        for (int segment = 1; segment < starts.length; segment++) {
+            for (int index = starts[segment - 1] + 1; index < starts[segment]; index++) {
+                if (equalsPrevious(index)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the key at an index of the last result equals the one before it, which must be in its segment. */
     public boolean equalsPrevious(int index) {
         return pairs[2 * index] == pairs[2 * index - 2]
                 && (isExact || compare(pairs[2 * index + 1], pairs[2 * index - 1]) == 0);
     }
 
-    private boolean addFields(Batch keys) {
+    /** Adds the words of the leading fields that have the order of their words, and returns the number of those fields. */
+    private int addFields(Batch keys) {
         used = 0;
         Batch rest = keys;
         int last = order.fields().size() - 1;
-        for (int field = 0; field < last; field++) {
-            rest = present(rest); // the pairs that hold the fields are never null
-            if (rest.rowType().kind() != RowType.Kind.PARTS
-                    || !addField(rest.keys(), order.fields().get(field))) {
-                return false;
+        for (int field = 0; field <= last; field++) {
+            Batch values = rest;
+            if (field < last) {
+                Batch pair = present(rest); // the pairs that hold the fields are never null
+                if (pair.rowType().kind() != RowType.Kind.PARTS) {
+                    return field;
+                }
+                values = pair.keys();
+                rest = pair.values();
             }
-            rest = rest.values();
+            int before = used;
+            if (!addField(values, order.fields().get(field))) {
+                used = before;
+                return field;
+            }
         }
-        return addField(rest, order.fields().get(last));
+        return last + 1;
     }
 
     private static Batch present(Batch values) {

@@ -72,7 +72,7 @@ final class SegmentSortTest {
             Arrays.sort(expected, starts[segment - 1], starts[segment], Comparator.comparing(row -> keys[row], order));
         }
         assertThat(Arrays.stream(actual).boxed().toArray()).isEqualTo(expected);
-        assertThat(IntStream.range(1, keys.length))
+        assertThat(IntStream.range(1, keys.length).filter(i -> Arrays.binarySearch(starts, i) < 0))
                 .allMatch(i -> sort.equalsPrevious(i) == (order.compare(keys[actual[i - 1]], keys[actual[i]]) == 0));
     }
 }
