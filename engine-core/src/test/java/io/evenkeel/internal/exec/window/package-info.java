@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.exec.window;
+
+import org.jspecify.annotations.NullMarked;
