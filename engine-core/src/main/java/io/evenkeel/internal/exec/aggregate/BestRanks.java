@@ -1,5 +1,8 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +112,50 @@ final class BestRanks {
     @Nullable
     Object get(int group) {
         return type == null ? null : type.value(words[2 * group], words[2 * group + 1]);
+    }
+
+    /** Implements {@link GroupedAccumulator#tryStore}. Returns null if the builder's type does not consist of these words. */
+    @Nullable
+    Batch toBatch(int first, int count, BatchBuilder types) {
+        types.widen(get(first));
+        types.widen(get(firstUnlike(first, count)));
+        Batch batch = new Batch(types.rowType());
+        boolean isNullable = batch.rowType().kind() == RowType.Kind.NULLABLE;
+        Batch values = isNullable ? batch.part(0) : batch;
+        if (type == null || !type.isStoredAs(values.rowType())) {
+            return null;
+        }
+        batch.blank();
+        batch.size(count);
+        for (int word = 0; word < Math.min(2, values.columns()); word++) {
+            copyWords(first, count, word, type, values.column(word).open(count));
+        }
+        if (isNullable) {
+            copyFlags(first, count, batch.column(0).open(count));
+        }
+        batch.settle();
+        return batch;
+    }
+
+    /** Returns a group that is null if the first is not, or the reverse; the last group if there is none. */
+    private int firstUnlike(int first, int count) {
+        int group = first;
+        while (group < first + count - 1 && isNull(group) == isNull(first)) {
+            group++;
+        }
+        return group;
+    }
+
+    private void copyWords(int first, int count, int word, RankColumn.Type of, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = isNull(first + row) ? 0 : of.stored(words[2 * (first + row) + word]);
+        }
+    }
+
+    private void copyFlags(int first, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = isNull(first + row) ? 0 : 1;
+        }
     }
 
     /** Returns the number of groups that have had a row. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,21 @@ abstract class GroupedAccumulator<V, C> {
     /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
     void mergeAll(int[] groups, Batch states) throws Exception {
         throw new IllegalStateException("the states are not primitive");
+    }
+
+    /**
+     * Returns a new batch of the states of consecutive groups if they are currently words; otherwise null.
+     *
+     * @param types an empty builder, which is widened to choose the row type
+     */
+    @Nullable
+    Batch tryStore(int first, int count, BatchBuilder types) {
+        return null;
+    }
+
+    /** Merges a batch of any row type without creating its objects. Returns false, having merged nothing, if it cannot. */
+    boolean tryMerge(int[] groups, Batch states) {
+        return false;
     }
 
     /** Returns whether the states are stored as rows in columns. It then merges batches of any row type. */

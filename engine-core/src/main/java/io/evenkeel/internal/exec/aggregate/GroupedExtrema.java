@@ -2,6 +2,11 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.Positions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +17,9 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     private @Nullable BestRanks words;
 
     private final GroupedObjects<V, C> objects;
+    private final RowTypeMatcher matcher = new RowTypeMatcher();
+    private @Nullable BatchView view;
+    private int[] positions = {};
 
     GroupedExtrema(Combiner<V, C> combiner, boolean isMax) {
         this.words = new BestRanks(isMax);
@@ -33,16 +41,40 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         LateValues late = rows.late(input);
-        BestRanks best = words;
-        if (best != null && late != null) {
-            Optional<RankColumn> column =
-                    RankColumn.of(late.copied(), rows.columns()).filter(best::accepts);
-            if (column.isPresent()) {
-                best.add(column.get(), rows.positions(), groups, rows.size());
-                return input + 1;
-            }
+        return late != null
+                        && addWords(RankColumn.of(late.copied(), rows.columns()), rows.positions(), groups, rows.size())
+                ? input + 1
+                : objects().addAll(groups, rows, input);
+    }
+
+    private boolean addWords(Optional<RankColumn> column, int[] rows, int[] groups, int count) {
+        if (words == null || column.isEmpty() || !words.accepts(column.get())) {
+            return false;
         }
-        return objects().addAll(groups, rows, input);
+        words.add(column.get(), rows, groups, count);
+        return true;
+    }
+
+    @Override
+    boolean tryMerge(int[] groups, Batch states) {
+        if (words == null || states.size() == 0) {
+            return false;
+        }
+        if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
+            view = new BatchView(states.rowType());
+        }
+        if (positions.length < states.size()) {
+            positions = new int[states.size()];
+            Positions.ascend(0, positions.length, positions);
+        }
+        ColumnRows values = view.of(states);
+        return addWords(RankColumn.of(values.records().form(), values.columns()), positions, groups, states.size());
+    }
+
+    @Override
+    @Nullable
+    Batch tryStore(int first, int count, BatchBuilder types) {
+        return words == null ? null : words.toBatch(first, count, types);
     }
 
     @Override

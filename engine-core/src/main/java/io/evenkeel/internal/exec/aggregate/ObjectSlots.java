@@ -23,10 +23,13 @@ final class ObjectSlots {
     private final PartsRead parts;
     private @Nullable Object[] objects = {};
 
-    /** The class of the last boxed object, and whether one of them had a size that does not follow from its class. */
+    /** The class of the last boxed object, and whether one of them was neither small nor a short string. */
     private @Nullable Class<?> lastClass;
 
     private boolean hasVariableSizes;
+
+    /** The memory of the boxed strings, until {@link #hasVariableSizes} is set. */
+    private long stringBytes;
 
     /** The layout of all objects if they are unboxed; otherwise null. */
     private @Nullable WordLayout layout;
@@ -66,9 +69,18 @@ final class ObjectSlots {
             toObjects();
         }
         hadNull |= value == null;
-        if (!hasVariableSizes && value != null && value.getClass() != lastClass) {
-            lastClass = value.getClass();
-            hasVariableSizes = !isSmall(value);
+        box(at, value);
+    }
+
+    private void box(int at, @Nullable Object value) {
+        if (!hasVariableSizes && value != objects[at]) {
+            if (value instanceof String text) {
+                hasVariableSizes = text.length() > StringSlots.MAX_SHORT_LENGTH;
+            } else if (value != null && value.getClass() != lastClass) {
+                lastClass = value.getClass();
+                hasVariableSizes = !isSmall(value);
+            }
+            stringBytes += StringSlots.bytesOf(value) - (stringBytes == 0 ? 0 : StringSlots.bytesOf(objects[at]));
         }
         objects[at] = value;
     }
@@ -83,7 +95,7 @@ final class ObjectSlots {
     /** Copies one slot to another. */
     void copy(int from, int to) {
         if (code == null) {
-            objects[to] = objects[from];
+            box(to, objects[from]);
         }
         for (int i = 0; code != null && i < width; i++) {
             words[to * width + i] = words[from * width + i];
@@ -121,11 +133,10 @@ final class ObjectSlots {
         return layout == null ? hasVariableSizes : strings.hadLong();
     }
 
-    /** Returns the memory of the objects if they are unboxed, or are all numbers, dates or timestamps. */
+    /** Returns the memory of the objects if they are unboxed, or are all numbers, dates, timestamps or short strings. */
     long knownBytes() {
-        return layout == null && !hasVariableSizes
-                ? (long) SMALL_OBJECT_BYTES * length
-                : (long) Long.BYTES * words.length + strings.bytes();
+        long boxes = lastClass == null || hasVariableSizes ? 0 : (long) SMALL_OBJECT_BYTES * length;
+        return layout == null ? boxes + stringBytes : (long) Long.BYTES * words.length + strings.bytes();
     }
 
     /** Grows to this many slots. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
@@ -25,6 +26,17 @@ record RankColumn(Type type, Vector first, @Nullable Vector second, List<Vector>
 
     /** @param logical null for {@code long}, {@code int} and {@code double} */
     record Type(Class<?> javaType, @Nullable LogicalType logical) {
+
+        /** Returns whether the first vectors of a row type hold the {@link #stored} words. */
+        boolean isStoredAs(RowType rows) {
+            return rows.kind() == (logical == null ? RowType.Kind.NUMBER : RowType.Kind.LOGICAL)
+                    && rows.type() == javaType;
+        }
+
+        /** Returns the word that a vector holds for a word of a rank. */
+        long stored(long word) {
+            return javaType == double.class ? flipNegative(word) : word;
+        }
 
         /** Returns the value of two words. */
         @Nullable

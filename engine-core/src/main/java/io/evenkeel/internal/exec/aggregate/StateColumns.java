@@ -97,6 +97,10 @@ final class StateColumns {
             columns.settle();
             return columns;
         }
+        Batch words = states.tryStore(first, count, objects);
+        if (words != null) {
+            return words;
+        }
         while (objects.size() < count && !objects.isFull()) {
             objects.add(states.get(first + objects.size()));
         }
@@ -124,7 +128,7 @@ final class StateColumns {
             }
         } else if (mergesColumns(states, partial.rowType())) {
             states.mergeAll(groups, partial);
-        } else {
+        } else if (!states.tryMerge(groups, partial)) {
             mergeObjects(states, groups, partial.size(), decoder.of(partial)::apply);
         }
     }

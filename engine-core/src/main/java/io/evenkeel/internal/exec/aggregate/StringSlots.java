@@ -8,7 +8,7 @@ public final class StringSlots {
     /** The headers of a string and its array. */
     private static final int STRING_BYTES = 48;
 
-    private static final int MAX_SHORT_LENGTH = 1 << 8;
+    static final int MAX_SHORT_LENGTH = 1 << 8;
 
     private @Nullable String[] strings = {};
     private long stringBytes;
@@ -31,8 +31,9 @@ public final class StringSlots {
         }
     }
 
-    private static long bytesOf(@Nullable String value) {
-        return value == null ? 0 : STRING_BYTES + (long) Character.BYTES * value.length();
+    /** Returns the memory of a string, and 0 for anything else. */
+    static long bytesOf(@Nullable Object value) {
+        return value instanceof String text ? STRING_BYTES + (long) Character.BYTES * text.length() : 0;
     }
 
     void resize(int words) {

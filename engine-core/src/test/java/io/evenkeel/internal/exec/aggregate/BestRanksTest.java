@@ -83,6 +83,41 @@ final class BestRanksTest {
     }
 
     @Test
+    void minAndMaxAreStoredAndMergedAsWords() {
+        Seeds.each("BestRanksTest#minAndMaxAreStoredAndMergedAsWords", 4, seed -> {
+            Random random = new Random(seed);
+            for (Function<Random, Object> type : TYPES) {
+                checkMerges(new Extremum(random.nextBoolean()).combiner(), type, random);
+            }
+        });
+    }
+
+    /** The first partial states have no nulls, so the row type changes. */
+    private void checkMerges(Combiner<Object, Object> combiner, Function<Random, Object> type, Random random)
+            throws Exception {
+        GroupedAccumulator<Object, Object> merged = combiner.accumulator();
+        merged.resize(GROUPS);
+        BatchBuilder types = BatchBuilder.ofValues(codecs);
+        Object[] expected = new Object[BATCH_ROWS / 3 - 1];
+        for (boolean isFirst : List.of(true, false, false)) {
+            Comparison partial = new Comparison(combiner, combiner.accumulator(), random);
+            partial.addBatch(
+                    type.apply(random), () -> isFirst ? type.apply(random) : orNull(random, type.apply(random)));
+            Batch stored = partial.states.tryStore(1, expected.length, types);
+            int[] groups = new int[expected.length];
+            for (int row = 0; row < expected.length; row++) {
+                assertThat(stored.value(row)).isEqualTo(partial.expected.get(1 + row));
+                groups[row] = isFirst ? ~row : random.nextInt(expected.length);
+                int group = GroupedAccumulator.id(groups[row]);
+                expected[group] = combiner.merge(expected[group], stored.value(row));
+            }
+            assertThat(merged.tryMerge(groups, stored)).isTrue();
+        }
+        assertThat(IntStream.range(0, expected.length).mapToObj(merged::get).toArray())
+                .isEqualTo(expected);
+    }
+
+    @Test
     void minByAndMaxBySkipIncompletePairs() {
         Seeds.each("BestRanksTest#minByAndMaxBySkipIncompletePairs", 4, seed -> {
             Random random = new Random(seed);

@@ -107,4 +107,19 @@ final class WordLayoutTest {
         assertThat(slots.knownBytes()).isEqualTo(before + 2_000);
         assertThat(slots.hasObjects()).isTrue();
     }
+
+    @Test
+    void shortBoxedStringsAreCountedExactly() {
+        ObjectSlots slots = new ObjectSlots();
+        slots.resize(2);
+        slots.set(0, "x".repeat(200));
+        slots.copy(0, 1);
+        long before = slots.knownBytes();
+        slots.set(0, "x".repeat(100));
+        assertThat(slots.knownBytes()).isGreaterThan(600).isEqualTo(before - 200);
+        assertThat(slots.hasObjects()).isFalse();
+
+        slots.set(1, "x".repeat(1_000));
+        assertThat(slots.hasObjects()).isTrue();
+    }
 }
