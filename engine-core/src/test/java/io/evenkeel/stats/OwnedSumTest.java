@@ -43,9 +43,9 @@ final class OwnedSumTest {
         for (int amount = 0; amount < AMOUNTS; amount++) {
             sum.add(amount);
             long now = sum.get();
-            assertThat(now >= before + amount)
-                    .as("%s after %s and %s", now, before, amount)
-                    .isTrue();
+            if (now < before + amount) {
+                throw new AssertionError(now + " after " + before + " and " + amount);
+            }
             before = now;
         }
         return null;

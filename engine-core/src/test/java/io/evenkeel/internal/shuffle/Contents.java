@@ -18,7 +18,9 @@ import java.util.TreeMap;
  */
 public final class Contents {
 
-    private final Map<Integer, Map<String, List<ByteBuffer>>> reducers = new TreeMap<>();
+    private record Origin(int map, RecordLayout layout) {}
+
+    private final Map<Integer, Map<Origin, List<ByteBuffer>>> reducers = new TreeMap<>();
 
     public static Contents of(int map, List<TestRecord> records) {
         Contents contents = new Contents();
@@ -34,7 +36,7 @@ public final class Contents {
 
     public void add(int map, RecordLayout layout, int reducer, ByteBuffer record) {
         reducers.computeIfAbsent(reducer, any -> new LinkedHashMap<>())
-                .computeIfAbsent(map + " " + layout, any -> new ArrayList<>())
+                .computeIfAbsent(new Origin(map, layout), any -> new ArrayList<>())
                 .add(record);
     }
 
@@ -48,7 +50,7 @@ public final class Contents {
     /** That of one reducer only. */
     public Contents only(int reducer) {
         Contents contents = new Contents();
-        Map<String, List<ByteBuffer>> byOrigin = reducers.get(reducer);
+        Map<Origin, List<ByteBuffer>> byOrigin = reducers.get(reducer);
         if (byOrigin != null) {
             contents.reducers.put(reducer, byOrigin);
         }
@@ -56,7 +58,7 @@ public final class Contents {
     }
 
     /** What one reducer has. */
-    private Map<String, List<ByteBuffer>> of(int reducer) {
+    private Map<Origin, List<ByteBuffer>> of(int reducer) {
         return reducers.getOrDefault(reducer, Map.of());
     }
 
@@ -68,14 +70,14 @@ public final class Contents {
                         .isEqualTo(List.copyOf(byOrigin.keySet())));
         assertThat(reducers.keySet()).isEqualTo(expected.reducers.keySet());
         expected.reducers.forEach((reducer, byOrigin) -> {
-            Map<String, List<ByteBuffer>> mine = of(reducer);
+            Map<Origin, List<ByteBuffer>> mine = of(reducer);
             assertThat(mine.keySet()).as("layouts of reducer %d", reducer).isEqualTo(byOrigin.keySet());
             byOrigin.forEach(
                     (origin, records) -> assertSame(reducer, origin, records, mine.getOrDefault(origin, List.of())));
         });
     }
 
-    private static void assertSame(int reducer, String origin, List<ByteBuffer> expected, List<ByteBuffer> found) {
+    private static void assertSame(int reducer, Origin origin, List<ByteBuffer> expected, List<ByteBuffer> found) {
         assertThat(found.size())
                 .as("records of reducer %d, %s", reducer, origin)
                 .isEqualTo(expected.size());

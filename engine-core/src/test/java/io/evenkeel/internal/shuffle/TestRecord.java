@@ -29,7 +29,7 @@ public record TestRecord(RecordLayout layout, int reducer, byte[] encoded) {
         } else {
             int step = 1 + random.nextInt(7);
             for (int i = 0; i < length; i++) {
-                payload[i] = (byte) (i / step % 11);
+                payload[i] = i < 11 * step ? (byte) (i / step) : payload[i - 11 * step];
             }
         }
         ByteWriter out = new ByteWriter(length + 5);
