@@ -37,8 +37,8 @@ final class LiteralNames {
 
     private static boolean pushes(AbstractInsnNode instruction, int number) {
         int opcode = instruction.getOpcode();
-        return opcode == Opcodes.BIPUSH || opcode == Opcodes.SIPUSH
+        return (opcode == Opcodes.BIPUSH || opcode == Opcodes.SIPUSH)
                 ? ((IntInsnNode) instruction).operand == number
-                : opcode <= Opcodes.ICONST_5 && opcode == Opcodes.ICONST_0 + number;
+                : (opcode <= Opcodes.ICONST_5 && opcode == Opcodes.ICONST_0 + number);
     }
 }
