@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * {@value #SAMPLED_FROM} elements {@value #SAMPLES} evenly spaced ones are sampled; other classes of the JDK count with
  * their shallow size.
  *
+ * <p>A row may reference a collection that another thread is changing. Elements that cannot be read then count nothing.
+ *
  * <p>Thread-safe: no state but a cache of classes.
  */
 public final class ObjectSizes {
@@ -35,6 +38,9 @@ public final class ObjectSizes {
     private static final int CHARACTERS_LOOKED_AT = 32;
     private static final long STRING_BYTES = 24;
     private static final long NODE_BYTES = 32;
+
+    /** Exceeds any heap, and leaves room for callers to add sizes. */
+    private static final double MAX_BYTES = 0x1p44;
 
     private final ClassValue<ClassShell> shells = new ClassValue<>() {
         @Override
@@ -81,93 +87,89 @@ public final class ObjectSizes {
         return false;
     }
 
-    /** One traversal of an object graph. Confined to a thread. */
+    /** An object to visit, which represents {@code weight} objects if it was reached through a sample. */
+    private record Pending(Object value, double weight) {}
+
+    /** One breadth-first traversal of an object graph. Confined to a thread. */
     private final class Walk {
 
         private final IdentityHashMap<Object, Boolean> seen = new IdentityHashMap<>();
-        private final Deque<Object> toVisit = new ArrayDeque<>();
-        private long bytes;
+        private final Deque<Pending> toVisit = new ArrayDeque<>();
 
         long size(@Nullable Object root) {
-            later(root);
-            for (Object next = toVisit.poll(); next != null; next = toVisit.poll()) {
-                visit(next);
+            later(root, 1);
+            double bytes = 0;
+            for (Pending next = toVisit.poll(); next != null; next = toVisit.poll()) {
+                bytes += next.weight() * visit(next.value(), next.weight());
             }
-            return bytes;
+            return Math.round(Math.min(bytes, MAX_BYTES));
         }
 
-        private void later(@Nullable Object value) {
+        private void later(@Nullable Object value, double weight) {
             if (value == null || value instanceof Enum<?> || value instanceof Class<?>) {
                 return;
             }
             if (seen.put(value, Boolean.TRUE) == null) {
-                toVisit.push(value);
+                toVisit.add(new Pending(value, weight));
             }
         }
 
-        private void visit(Object value) {
+        /** Returns the size of an object without those that it references, which are queued. */
+        private long visit(Object value, double weight) {
             long flat = flat(value);
             if (flat >= 0) {
-                bytes += flat;
+                return flat;
             } else if (value.getClass().isArray()) {
-                visitArray(value);
-            } else if (value instanceof Collection<?> collection && isOfJdk(value)) {
-                bytes += 48 + collection.size() * perElement(collection);
-                visitAll(collection.iterator(), collection.size());
-            } else if (value instanceof Map<?, ?> map && isOfJdk(value)) {
-                bytes += 64 + map.size() * (perEntry(map) + 5);
-                visitAll(map.keySet().iterator(), map.size());
-                visitAll(map.values().iterator(), map.size());
-            } else if (value instanceof Optional<?> optional) {
-                bytes += 16;
-                later(optional.orElse(null));
-            } else if (value instanceof BigInteger number) {
-                bytes += 40 + ClassShell.array(number.bitLength() / 32 + 1, int.class);
-            } else if (value instanceof BigDecimal number) {
-                bytes += 40 + (number.precision() > 18 ? 40 + ClassShell.array(number.precision() / 9, int.class) : 0);
-            } else {
-                visitFields(value);
-            }
-        }
-
-        private void visitArray(Object array) {
-            int length = Array.getLength(array);
-            Class<?> component = array.getClass().getComponentType();
-            bytes += ClassShell.array(length, component);
-            if (array instanceof Object[] elements) {
-                visitAll(java.util.Arrays.asList(elements).iterator(), length);
-            }
-        }
-
-        /** Visits the elements, or a sample if there are many. */
-        private void visitAll(Iterator<?> elements, int count) {
-            if (count <= SAMPLED_FROM) {
-                elements.forEachRemaining(this::later);
-                return;
-            }
-            int step = (count / SAMPLES) | 1; // odd, for elements of alternating sizes
-            long sampled = 0;
-            int looked = 0;
-            for (int i = 0; elements.hasNext(); i++) {
-                Object element = elements.next();
-                if (i % step == 0) {
-                    sampled += seen.containsKey(element) ? 0 : of(element);
-                    looked++;
+                if (value instanceof Object[] elements) {
+                    visitAll(Arrays.asList(elements), weight);
                 }
+                return ClassShell.array(Array.getLength(value), value.getClass().getComponentType());
+            } else if (value instanceof Collection<?> collection && isOfJdk(value)) {
+                return 48 + visitAll(collection, weight) * perElement(collection);
+            } else if (value instanceof Map<?, ?> map && isOfJdk(value)) {
+                visitAll(map.keySet(), weight);
+                return 64 + visitAll(map.values(), weight) * (perEntry(map) + 5);
+            } else if (value instanceof Optional<?> optional) {
+                later(optional.orElse(null), weight);
+                return 16;
+            } else if (value instanceof BigInteger number) {
+                return 40 + ClassShell.array(number.bitLength() / 32 + 1, int.class);
+            } else if (value instanceof BigDecimal number) {
+                return 40 + (number.precision() > 18 ? 40 + ClassShell.array(number.precision() / 9, int.class) : 0);
             }
-            bytes += sampled * count / Math.max(1, looked);
+            return visitFields(value, weight);
         }
 
-        private void visitFields(Object value) {
+        /** Queues the elements, or a sample if there are many, and returns their number. */
+        private int visitAll(Collection<?> collection, double weight) {
+            int count = 0;
+            try {
+                count = collection.size();
+                int step = count <= SAMPLED_FROM ? 1 : (count / SAMPLES) | 1; // odd, for elements of alternating sizes
+                Iterator<?> elements = collection.iterator();
+                for (int i = 0; i < count && elements.hasNext(); i++) {
+                    Object element = elements.next();
+                    if (i % step == 0) {
+                        later(element, weight * Math.min(step, count - i));
+                    }
+                }
+            } catch (RuntimeException changedMeanwhile) {
+                // Detection is best effort, so a race may also throw something other than
+                // ConcurrentModificationException.
+            }
+            return count;
+        }
+
+        private long visitFields(Object value, double weight) {
             ClassShell shell = shells.get(value.getClass());
-            bytes += shell.bytes();
             for (Field field : shell.references()) {
                 try {
-                    later(field.get(value));
+                    later(field.get(value), weight);
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException(field + " was made accessible", e);
                 }
             }
+            return shell.bytes();
         }
     }
 
