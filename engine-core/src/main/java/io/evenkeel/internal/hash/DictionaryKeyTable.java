@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.HashSlots;
+import io.evenkeel.internal.vector.RecentStrings;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * order of appearance, so a group id is the key's dictionary id minus 1, and no second lookup is needed. Confined to one thread.
  */
 final class DictionaryKeyTable extends GroupByHash {
+
+    static final int RECENT_SLOTS = 1 << 12;
 
     /** An upper bound for the index slots, the offset and the hash of one entry, relative to a power of two. */
     private static final int GROUP_BYTES = 48;
@@ -92,7 +95,7 @@ final class DictionaryKeyTable extends GroupByHash {
         if (!(key instanceof String text) || size() == 0) {
             return encodeAndAdd(key);
         }
-        RecentStrings known = recent == null ? new RecentStrings() : recent;
+        RecentStrings known = recent == null ? new RecentStrings(RECENT_SLOTS) : recent;
         recent = known;
         if (!known.takes(text)) {
             return encodeAndAdd(key);

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
+import io.evenkeel.internal.vector.RecentStrings;
 import io.evenkeel.internal.vector.SingleRow;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,9 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
 
     /** Returns whether a table with this many groups finds a key faster as an object than in a batch that it must be encoded into. */
     public static boolean prefersObject(KeyKind kind, @Nullable Object key, int groups) {
-        return kind == KeyKind.OBJECT || (key instanceof String text && RecentStrings.holdsAll(text, groups));
+        return kind == KeyKind.OBJECT
+                || (key instanceof String text
+                        && RecentStrings.holdsAll(text, groups, DictionaryKeyTable.RECENT_SLOTS));
     }
 
     /** Returns the type that all batches of keys must have. */

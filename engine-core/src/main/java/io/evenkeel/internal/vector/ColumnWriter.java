@@ -150,7 +150,13 @@ public abstract class ColumnWriter {
         }
     }
 
+    /** The rows of a batch share the entries of a few frequent strings, which operators then hash and copy only once. */
     private static final class OfStrings extends OfEncoded {
+
+        private static final int RECENT_SLOTS = 1 << 8;
+
+        /** Null until a batch has had more rows than it has slots. */
+        private @Nullable RecentStrings recent;
 
         OfStrings(Batch target) {
             super(target);
@@ -158,11 +164,31 @@ public abstract class ColumnWriter {
 
         @Override
         public long write(@Nullable Object value, int position) {
-            if (value instanceof String text) {
-                writeWord(dictionary.addString(text), position);
-                return text.length();
+            if (!(value instanceof String text)) {
+                return REJECTED;
             }
-            return REJECTED;
+            RecentStrings known = recent;
+            writeWord(known != null && known.takes(text) ? idOf(text, known) : dictionary.addString(text), position);
+            return text.length();
+        }
+
+        private int idOf(String text, RecentStrings known) {
+            int id = known.get(text);
+            if (id == RecentStrings.MISSING) {
+                id = dictionary.addString(text);
+                known.put(text, id);
+            }
+            return id;
+        }
+
+        @Override
+        public void reset() {
+            if (recent != null) {
+                recent.clear();
+            } else if (dictionary.size() > RECENT_SLOTS) {
+                recent = new RecentStrings(RECENT_SLOTS);
+            }
+            super.reset();
         }
     }
 

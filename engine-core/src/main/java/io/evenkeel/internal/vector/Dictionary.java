@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A dictionary only grows, so an id stays valid for any holder of the dictionary. Equal ids are equal values, but
  * equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em> dictionary has about one
- * entry per row: it is just bytes with offsets, and remembers neither objects nor hashes.
+ * entry per row: it is just bytes with offsets, and remembers no objects.
  *
  * <p>A value that the codec does not cover is stored as its object. Such a dictionary is no longer {@linkplain
  * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes
@@ -589,7 +589,7 @@ public final class Dictionary {
 
     /** Computes the structural hashes of the encoded entries with the given ids. That of id 0 is 0. */
     public void hash(long[] ids, int count, long[] into) {
-        if (isFlat() || size == 1) {
+        if ((isFlat() && size > count / 2) || size == 1) {
             ByteReader in = new ByteReader();
             for (int row = 0; row < count; row++) {
                 into[row] = ids[row] == 0 ? 0 : hash((int) ids[row], in);

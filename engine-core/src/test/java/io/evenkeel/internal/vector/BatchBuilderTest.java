@@ -213,4 +213,21 @@ final class BatchBuilderTest {
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.KEY_WITHOUT_EQUALITY));
     }
+
+    @Test
+    void laterBatchesStoreAFrequentStringOnce() {
+        BatchBuilder builder = BatchBuilder.ofValues(codecs);
+        for (int first = 0; first < 3; first++) {
+            List<String> strings = IntStream.range(first, first + 1_000)
+                    .mapToObj(row -> "é" + row % 5)
+                    .toList();
+            strings.forEach(builder::add);
+            Batch batch = builder.build();
+            assertThat(batch.column(0).dictionary().size() - 1).isEqualTo(first == 0 ? 1_000 : 5);
+            assertThat(IntStream.range(0, batch.size()).mapToObj(batch::value)).isEqualTo(strings);
+            assertThat(new BatchHasher().of(batch))
+                    .startsWith(strings.stream().mapToLong(StructuralHash::hash).toArray());
+            builder.recycle();
+        }
+    }
 }
