@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,8 @@ final class ComparisonCalls {
     private static final Set<Class<?>> ORDERED =
             Set.of(LocalDate.class, LocalDateTime.class, Instant.class, BigDecimal.class, String.class);
 
-    private static final Set<String> FACTORIES =
-            Set.of("of", "parse", "valueOf", "ofEpochDay", "ofEpochSecond", "ofEpochMilli");
+    /** The methods of {@code BigDecimal} that are fast for any operands. */
+    private static final Set<String> FOLDED_DECIMAL_METHODS = Set.of("valueOf", "negate", "abs", "multiply");
 
     /** Methods without arguments that cannot throw. */
     private static final Set<String> GETTERS =
@@ -69,10 +70,9 @@ final class ComparisonCalls {
         Class<?> owner = method.getDeclaringClass();
         String name = method.getName();
         boolean isStatic = Modifier.isStatic(method.getModifiers());
-        if (isStatic && ORDERED.contains(owner) && owner != String.class && FACTORIES.contains(name)) {
-            return create(method, arguments);
-        } else if (isStatic && (owner == Set.class || owner == List.class) && name.equals("of")) {
-            return create(method, arguments);
+        Value folded = isFoldable(method, arguments) ? fold(method, arguments) : null;
+        if (folded != null) {
+            return folded;
         } else if (name.equals("contains")
                 && arguments.size() == 2
                 && arguments.get(0) instanceof Captured captured
@@ -100,21 +100,38 @@ final class ComparisonCalls {
                 : null;
     }
 
-    private static @Nullable Value create(Method factory, List<Value> arguments) {
-        List<@Nullable Object> literals = arguments.stream()
-                .<@Nullable Object>map(ComparisonCalls::literal)
-                .toList();
+    /** Returns whether a call depends only on its arguments, and is cheap enough to make even if no row reaches it. */
+    private static boolean isFoldable(Method method, List<Value> arguments) {
+        Class<?> owner = method.getDeclaringClass();
+        if (owner == Set.class || owner == List.class) {
+            return method.getName().equals("of");
+        }
+        Class<?> result = method.getReturnType();
+        return (owner.getPackageName().startsWith("java.time")
+                        || (owner == BigDecimal.class && FOLDED_DECIMAL_METHODS.contains(method.getName())))
+                && JdkCalls.isImmutable(result)
+                && JdkCalls.isPure(method, arguments);
+    }
+
+    /** Returns the result of a call on constants; null if an argument is not constant, or the call fails. */
+    private @Nullable Value fold(Method method, List<Value> arguments) {
+        List<@Nullable Object> literals = new ArrayList<>();
+        arguments.forEach(argument -> literals.add(literal(argument)));
+        if (literals.contains(null)) {
+            return null;
+        }
+        Object receiver = Modifier.isStatic(method.getModifiers()) ? null : literals.remove(0);
         try {
-            return literals.contains(null) ? null : new Captured(factory.invoke(null, literals.toArray()));
-        } catch (ReflectiveOperationException e) {
+            return path.findings.captured(method.invoke(receiver, literals.toArray()), method.getReturnType());
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
             return null;
         }
     }
 
-    /** Returns a value that is a known number or string; otherwise null. */
+    /** Returns a value that is a known number or immutable object; otherwise null. */
     private static @Nullable Object literal(Value value) {
         if (value instanceof Captured captured) {
-            return captured.type() == String.class ? captured.object() : null;
+            return JdkCalls.isImmutable(captured.type()) ? captured.object() : null;
         }
         return value instanceof Constant constant ? constant.number() : null;
     }

@@ -235,7 +235,7 @@ final class JdkCalls {
         return isImmutable(type) && !type.isEnum() && !IMMUTABLE.contains(type);
     }
 
-    private static boolean isPure(Method method, List<Value> arguments) {
+    static boolean isPure(Method method, List<Value> arguments) {
         if (IMPURE.contains(method.getName())
                 || method.getDeclaringClass() == Object.class
                 || method.getDeclaringClass() == Enum.class) {

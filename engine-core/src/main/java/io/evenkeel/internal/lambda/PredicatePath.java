@@ -142,7 +142,7 @@ final class PredicatePath {
     @Nullable
     Value staticField(Field field, Class<?> context) {
         Class<?> owner = field.getDeclaringClass();
-        if (field.isEnumConstant()) {
+        if (field.isEnumConstant() && !ClassFiles.isJdk(owner)) {
             return new Computed(owner);
         }
         boolean isConstant = Modifier.isFinal(field.getModifiers()) && (owner == context || ClassFiles.isJdk(owner));

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializablePredicate;
 import java.math.BigDecimal;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -248,5 +252,30 @@ final class VectorizedFilterTest {
     void aNullAtWhichTheFilterFailsIsNotRuledOut() {
         assertThatThrownBy(() -> FilteredRows.of(items, item -> item.small() > Integer.MAX_VALUE - 1))
                 .hasRootCauseInstanceOf(NullPointerException.class);
+    }
+
+    @Test
+    void constantsThatTheFilterComputes() throws Exception {
+        assertExact(
+                items,
+                List.of(LocalDate.of(1969, 12, 31), LocalDate.of(2026, 2, 1)),
+                day -> List.of(
+                        item -> item.day() != null && item.day().isBefore(day.plusMonths(1)),
+                        item -> item.time()
+                                .isAfter(YearMonth.from(day).atEndOfMonth().atTime(23, 0)),
+                        item -> item.at()
+                                .isAfter(day.atStartOfDay(ZoneOffset.UTC)
+                                        .toInstant()
+                                        .plus(1, ChronoUnit.DAYS)),
+                        item -> item.whole() > day.toEpochDay(),
+                        item -> item.amount() != null && item.amount().compareTo(new BigDecimal("2.5").negate()) > 0));
+    }
+
+    @Test
+    void callsThatFailOrReadTheClockAreNotFolded() throws Exception {
+        assertThat(FilteredRows.checked(items, item -> item.at().isAfter(Instant.now())).selected)
+                .isZero();
+        assertThatThrownBy(() -> FilteredRows.of(items, item -> item.at().isAfter(Instant.MAX.plusSeconds(1))))
+                .hasRootCauseInstanceOf(DateTimeException.class);
     }
 }
