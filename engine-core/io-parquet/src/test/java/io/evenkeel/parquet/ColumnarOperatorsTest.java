@@ -15,9 +15,11 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.sort.Ordering;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators that keep rows in columns return what plain Java does. The task events show that no row became an object. */
+/** Operators that keep rows in columns return what plain Java does. {@link #inColumns} also asserts that path, by the task events. */
 @SuppressWarnings("NullAway") // values may be null
 final class ColumnarOperatorsTest {
     private static final int ROWS = 12_000;
@@ -303,5 +305,32 @@ final class ColumnarOperatorsTest {
                                 .values(),
                         Visit.class),
                 ALL.subList(0, 5_000));
+    }
+
+    @Test
+    void columnsThatAreCopiedRenamedOrComputedAsDecimals() {
+        record Priced(long id, String copy, BigDecimal price) {}
+        Dataset<Priced> priced = rows.map(row -> row.with("other", ColumnType.STRING, row.getString("page"))
+                        .drop("page")
+                        .rename("other", "copy"))
+                .map(row -> row.with("price", ColumnType.decimal(9, 2), BigDecimal.valueOf(row.getLong("id"), 1)))
+                .repartition(1)
+                .map(row -> new Priced(row.getLong("id"), row.getString("copy"), row.getDecimal("price")));
+        ROW_WISE.reset();
+        assertThat(priced.filter(row -> row.price().scale() == 2).summarize(Aggregators.count()))
+                .contains((long) ROWS);
+        assertThat(ROW_WISE.sum()).isLessThan(ROWS / 5);
+        assertSameRows(
+                priced.collect(),
+                ALL.stream()
+                        .map(visit -> new Priced(visit.id(), visit.page(), BigDecimal.valueOf(10 * visit.id(), 2)))
+                        .toList());
+        assertThatThrownBy(() ->
+                        rows.map(row -> row.rename("id", "user")).repartition(1).count())
+                .hasMessageContaining("two columns named 'user'");
+        assertThatThrownBy(() -> rows.map(row -> row.with("id", row.getString("page")))
+                        .repartition(1)
+                        .count())
+                .hasMessageContaining("'id'");
     }
 }

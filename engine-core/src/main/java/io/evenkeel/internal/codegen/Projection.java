@@ -9,7 +9,6 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.lambda.Value;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -134,7 +133,7 @@ final class Projection {
         RowForm changed =
                 value instanceof Value.ChangedRow || value instanceof Value.NarrowedRow ? rowLayout(value) : null;
         if (changed != null && fits(changed, declared)) {
-            computes |= !(value instanceof Value.NarrowedRow some && some.row() instanceof Value.Input);
+
             return changed;
         }
         RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
@@ -180,16 +179,20 @@ final class Projection {
             return value instanceof Value.Input input && find(input, rows) instanceof RowForm.Elements row ? row : null;
         }
         RowForm.Elements before = rowLayout(change.row());
-        Schema schema = before == null || before.schema() == null ? null : changed(before.schema(), change);
+        Schema schema = before == null || before.schema() == null
+                ? null
+                : change.schema(before.schema()).orElse(null);
         if (before == null || schema == null) {
             return null;
         }
         List<RowForm> parts = new ArrayList<>(before.parts());
         if (change.former() == null) {
+            Class<?> type = schema.typeOf(change.column()).javaClass();
+            computes |= change.copied() == null;
             parts.add(new Unread());
             parts.set(
                     schema.indexOf(change.column()),
-                    new Column(COMPUTED, schema.typeOf(change.column()).javaClass()));
+                    change.copied() == null ? new Column(COMPUTED, type) : layout(change.copied(), type));
         }
         return new RowForm.Elements(before.type(), parts.subList(0, schema.size()), schema);
     }
@@ -206,18 +209,6 @@ final class Projection {
                         .map(name -> row.parts().get(before.indexOf(name)))
                         .toList(),
                 after);
-    }
-
-    private static @Nullable Schema changed(Schema schema, Value.ChangedRow change) {
-        String former = change.former();
-        if (former != null) {
-            return schema.has(former) && !schema.has(change.column()) ? schema.rename(former, change.column()) : null;
-        } else if (change.columnType() == null) {
-            return schema.has(change.column()) ? schema : null;
-        }
-        return change.columnType() instanceof Value.Captured known && known.object() instanceof ColumnType type
-                ? schema.with(change.column(), type)
-                : null;
     }
 
     /** A record that turns out to be null fails the computation, whose rows are then processed one at a time. */

@@ -85,6 +85,8 @@ final class Fields {
         Value constant = field == null || findings.path == null ? null : findings.path.staticField(field, context);
         if (constant != null) {
             return constant;
+        } else if (field != null && field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
+            return columnType(field);
         }
         findings.mayThrow(); // the class may fail to initialise
         if (field == null || !Modifier.isFinal(field.getModifiers())) {
@@ -98,8 +100,6 @@ final class Fields {
             return JdkCalls.IMMUTABLE_COLLECTION;
         } else if (JdkCalls.CONSTANT_HOLDERS.contains(field.getDeclaringClass())) {
             return JdkCalls.STANDARD_CONSTANT;
-        } else if (field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
-            return columnType(field);
         }
         return new Computed(type);
     }

@@ -276,7 +276,7 @@ final class MethodInterpreter extends Interpreter<Value> {
             }
             case Opcodes.NEWARRAY -> array(ARRAYS.get(((IntInsnNode) next).operand - Opcodes.T_BOOLEAN), value);
             case Opcodes.ANEWARRAY -> {
-                Value names = LiteralNames.of(next);
+                Value names = RowLiterals.names(next);
                 yield names != null
                         ? names
                         : array(
@@ -374,6 +374,10 @@ final class MethodInterpreter extends Interpreter<Value> {
         if (next instanceof InvokeDynamicInsnNode call) {
             return calls.dynamic(call, owner, ClassFiles.load(Type.getReturnType(call.desc), owner), arguments);
         } else if (next instanceof MethodInsnNode call) {
+            Value literal = RowLiterals.decimalType(call);
+            if (literal != null) {
+                return literal;
+            }
             MethodType type = ClassFiles.methodType(call.desc, owner);
             int first = arguments.size() - type.parameterCount();
             for (int i = 0; i < type.parameterCount(); i++) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.reflect.Method;
@@ -52,23 +53,53 @@ final class RowCalls {
             String name = method.getDeclaringClass().getSimpleName() + '.' + method.getName();
             return findings.unknown("calls " + name, arguments, method.getReturnType());
         }
-        findings.mayThrow();
-        Value changed = method.getDeclaringClass() == Row.class ? changedRow(method.getName(), arguments) : null;
+        Value.ChangedRow changed =
+                method.getDeclaringClass() == Row.class ? changedRow(method.getName(), arguments) : null;
         if (changed != null) {
-            arguments.subList(1, arguments.size()).forEach(findings::consume);
-            return values.bounded(changed);
+            return values.bounded(changed(changed, arguments, findings));
         }
+        findings.mayThrow();
         boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
         return values.compute(
                 method.getReturnType(),
                 arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
     }
 
+    /** Returns the schema of a row of the input after any changes; empty if it is not known. */
+    private static Optional<Schema> schemaOf(Value row, Findings findings) {
+        if (row instanceof Value.ChangedRow change) {
+            return schemaOf(change.row(), findings).flatMap(change::schema);
+        } else if (row instanceof Value.NarrowedRow some) {
+            return schemaOf(some.row(), findings).flatMap(some::schema);
+        }
+        return Optional.ofNullable(row instanceof Input input ? findings.shapeOf(input) : null)
+                .map(InputShape::schema);
+    }
+
+    /** Records the effects of a change. With a known schema, neither renaming a column nor copying one of its type can fail. */
+    private static Value changed(Value.ChangedRow change, List<Value> arguments, Findings findings) {
+        ColumnType type = schemaOf(change, findings)
+                .map(schema -> schema.typeOf(change.column()))
+                .orElse(null);
+        if (type != null && change.former() != null) {
+            return change;
+        }
+        if (type != null
+                && arguments.get(arguments.size() - 1) instanceof Input value
+                && findings.shapeOf(value) != null
+                && value.type() == type.javaClass()
+                && ConstantClasses.isValue(value.type())
+                && type.precision() == 0) {
+            return new Value.ChangedRow(change.row(), change.column(), null, change.columnType(), value);
+        }
+        findings.mayThrow();
+        arguments.subList(1, arguments.size()).forEach(findings::consume);
+        return change;
+    }
+
     /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */
     private static Value narrowed(Value.NarrowedRow call, Findings findings) {
-        InputShape shape = call.row() instanceof Input row ? findings.shapeOf(row) : null;
-        Optional<Schema> schema =
-                Optional.ofNullable(shape).map(InputShape::schema).flatMap(call::schema);
+        Optional<Schema> schema = schemaOf(call, findings);
         if (schema.isEmpty()) {
             findings.mayThrow();
             return call;
@@ -108,7 +139,7 @@ final class RowCalls {
     }
 
     /** Returns the result of {@code with} or {@code rename} for constant names; otherwise null. */
-    private static @Nullable Value changedRow(String method, List<Value> arguments) {
+    private static Value.@Nullable ChangedRow changedRow(String method, List<Value> arguments) {
         boolean renames = method.equals("rename");
         String column = renames || method.equals("with") ? constant(arguments.get(1), String.class) : null;
         String newName = renames ? constant(arguments.get(2), String.class) : column;
@@ -118,7 +149,8 @@ final class RowCalls {
                         arguments.get(0),
                         newName,
                         renames ? column : null,
-                        arguments.size() == 4 ? arguments.get(2) : null);
+                        arguments.size() == 4 ? arguments.get(2) : null,
+                        null);
     }
 
     private static <T> @Nullable T constant(Value value, Class<T> type) {

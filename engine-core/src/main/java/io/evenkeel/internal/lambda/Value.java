@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -96,14 +97,31 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     /**
      * A {@code Row} that has the values of another one, except in one column.
      *
-     * @param former the name that the column has in the other row; null if its value is new, and already counts as read
+     * @param former the name that the column has in the other row; null if its value is new
      * @param columnType the argument that sets the type of the column; null if it keeps its type
+     * @param copied the part of the input that is the new value, without a conversion; null if that value already counts as read
      */
     record ChangedRow(
             Value row,
             String column,
             @Nullable String former,
-            @Nullable Value columnType) implements Value {
+            @Nullable Value columnType,
+            @Nullable Input copied) implements Value {
+
+        /** Returns its schema, given that of the other row; empty if it is not known, or the call fails. */
+        public Optional<Schema> schema(Schema before) {
+            if (former != null) {
+                return before.has(former) && !before.has(column)
+                        ? Optional.of(before.rename(former, column))
+                        : Optional.empty();
+            } else if (columnType == null) {
+                return before.has(column) ? Optional.of(before) : Optional.empty();
+            }
+            return columnType instanceof Captured known && known.object() instanceof ColumnType type
+                    ? Optional.of(before.with(column, type))
+                    : Optional.empty();
+        }
+
         @Override
         public Class<?> type() {
             return Row.class;
@@ -116,7 +134,10 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
             if (ofColumn != null && former != null) {
                 parts.merge(PartsRead.column(former), ofColumn, PartsRead::and);
             }
-            return row.reads(new PartsRead(ofThis.isAll(), parts));
+            PartsRead read = row.reads(new PartsRead(ofThis.isAll(), parts));
+            return copied != null && (ofThis.isAll() || ofColumn != null)
+                    ? read.and(copied.reads(PartsRead.ALL))
+                    : read;
         }
 
         @Override
@@ -125,7 +146,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
     }
 
-    /** An array of {@link LiteralNames}. */
+    /** An array of {@linkplain RowLiterals#names literal names}. */
     record Names(List<String> names) implements Value {
         @Override
         public Class<?> type() {
