@@ -117,7 +117,8 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     void add(int group, @Nullable Object value) throws Exception {
         boxRanks();
-        if (extreme == null ? wins(group, value) : wins(group, copiedRank(value), null, 0)) {
+        Object own = selection instanceof Selection.Proven ? ValueCopier.copy(value) : value; // a bean is its own rank
+        if (extreme == null ? wins(group, own) : wins(group, copiedRank(value), null, 0)) {
             keep(id(group), value);
         } else if (group < 0) {
             keep(~group, null);

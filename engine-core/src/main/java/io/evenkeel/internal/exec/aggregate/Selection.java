@@ -5,6 +5,7 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PrunedParts;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Selection extends SerializableBiFunction<Object, Object, Object> {
 
     /**
-     * Returns a pure function whose results are immutable. Except for {@link Proven}, they are comparable or null, which is
+     * Returns a pure function. Except for {@link Proven}, its results are immutable, and comparable or null, which is
      * smallest, and the first of two equal ones wins.
      */
     SerializableFunction<Object, Object> rank();
@@ -56,15 +57,15 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
     record Proven(SerializableFunction<Object, Object> rank, SerializableBiFunction<Object, Object, Object> function)
             implements Selection {
 
-        /** Records of primitives are left out: they are stored in words anyway. */
+        /** Rows of primitives are left out: they are stored in words anyway. */
         @SuppressWarnings("unchecked") // values have the user's declared types
         private static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
             Analysis analysis = LambdaAnalyzer.analyze(function, null);
-            if (!analysis.isPure()
-                    || analysis.consumed().isAll()
+            if (analysis.consumed().isAll()
                     || !(analysis.result() instanceof Value.Input argument)
                     || !argument.path().isEmpty()
-                    || !isImmutableRecord(analysis.rowType())
+                    || !hasSimpleValues(analysis.rowType())
+                    || !(analysis.isPure() || isPureOnBeans(function, analysis.rowType()))
                     || componentTypes(analysis.rowType()).allMatch(Class::isPrimitive)) {
                 return Optional.empty();
             }
@@ -72,15 +73,21 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
                     new PrunedParts(analysis.consumed()), (SerializableBiFunction<Object, Object, Object>) function));
         }
 
-        private static boolean isImmutableRecord(Class<?> record) {
-            return record.isRecord()
-                    && RecordShape.isPlain(record)
-                    && componentTypes(record)
+        /** A subclass may override the getters. The function then still returns an argument, and the whole bean is its rank. */
+        private static boolean isPureOnBeans(Object function, Class<?> rows) {
+            return !rows.isRecord()
+                    && LambdaAnalyzer.analyze(function, RowForm.Struct.of(RecordShape.of(rows)))
+                            .isPure();
+        }
+
+        private static boolean hasSimpleValues(Class<?> rows) {
+            return (rows.isRecord() ? RecordShape.isPlain(rows) : RecordShape.isPlainBean(rows))
+                    && componentTypes(rows)
                             .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type));
         }
 
-        private static Stream<Class<?>> componentTypes(Class<?> record) {
-            return RecordShape.of(record).components().stream().map(RecordShape.Component::type);
+        private static Stream<Class<?>> componentTypes(Class<?> rows) {
+            return RecordShape.of(rows).components().stream().map(RecordShape.Component::type);
         }
 
         @Override

@@ -20,7 +20,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,5 +186,72 @@ final class GroupedSelectionTest {
             assertThatThrownBy(() -> scene.merge(strict, List.of(missing, missing)))
                     .isInstanceOf(NullPointerException.class);
         }
+    }
+
+    static class Offer {
+        private long price;
+        private String seller;
+
+        public long getPrice() {
+            return price;
+        }
+
+        Offer with(long newPrice, String newSeller) {
+            price = newPrice;
+            seller = newSeller;
+            return this;
+        }
+
+        @Override
+        public String toString() {
+            return getClass().getSimpleName() + price + seller;
+        }
+    }
+
+    /** Its getter reads a field that the one of its superclass does not. */
+    static final class Bargain extends Offer {
+        @Override
+        public long getPrice() {
+            return toString().hashCode() % 50;
+        }
+    }
+
+    private static final Combiner<Object, Object> CHEAPEST =
+            Combiners.untyped(Combiners.reducing((Offer a, Offer b) -> a.getPrice() <= b.getPrice() ? a : b));
+
+    @Test
+    void beansAndTheirSubclassesAreSelectedInColumns() throws Exception {
+        assertThat(new GroupTable(CHEAPEST, codecs).storesRows()).isTrue();
+        Random random = new Random(1);
+        for (int firstBargain : new int[] {0, 8_000, Integer.MAX_VALUE}) {
+            List<Pair<Object, Object>> rows = IntStream.range(0, 10_000)
+                    .mapToObj(row -> new Pair<Object, Object>(
+                            random.nextInt(3_000),
+                            (row < firstBargain ? new Offer() : new Bargain()).with(random.nextInt(50), "s" + row)))
+                    .toList();
+            Map<Object, Object> expected = new TreeMap<>();
+            for (Pair<Object, Object> row : rows) {
+                expected.put(row.key(), CHEAPEST.merge(expected.getOrDefault(row.key(), row.value()), row.value()));
+            }
+            try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+                Map<Object, Object> actual = new TreeMap<>();
+                scene.merge(CHEAPEST, rows)
+                        .forEach(row ->
+                                assertThat(actual.put(row.key(), row.value())).isNull());
+                assertThat(actual).hasToString(expected.toString());
+            }
+        }
+    }
+
+    @Test
+    void aBeanMayBeReusedForTheNextValue() throws Exception {
+        GroupedSelection states = new GroupedSelection(
+                new SelectionInput(Selection.of((ObjectCombiner<?, ?>) CHEAPEST).orElseThrow()), codecs);
+        Offer reused = new Offer();
+        states.resize(1);
+        states.create(0, reused.with(5, "a"));
+        states.add(0, reused.with(3, "b"));
+        states.add(0, reused.with(4, "c"));
+        assertThat(states.get(0)).hasToString("Offer3b");
     }
 }
