@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.SameValue;
@@ -26,7 +27,10 @@ final class Distinct {
 
     /** Removes duplicates on the map side. */
     static final Combiner<Object, Object> ONE_PER_KEY =
-            Combiners.untyped(new LongCombiner<Long>(LongCombiner.Kind.MAX));
+            Combiners.untyped(new LongCombiner<Long>(LongCombiner.Kind.EXISTS));
+
+    /** An aggregate whose result is not used. */
+    static final PartsCombiner.Part PLACEHOLDER = new PartsCombiner.Part(SameValue.function(), ONE_PER_KEY);
 
     private Distinct() {}
 

@@ -95,7 +95,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
                 .toList()
                 .indexOf(true);
         List<Part> first = new ArrayList<>(parts);
-        first.set(distinct, GroupedColumns.counting());
+        first.set(distinct, Distinct.PLACEHOLDER);
         SerializableFunction<Pair<Pair<Object, Object>, Object>, Long> isCounted = countsNull
                 ? new Projections.Constant<>(1L)
                 : group -> group.key().value() == null ? 0L : 1L;
@@ -111,10 +111,10 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
                 isGlobal);
     }
 
-    /** Aggregates by some fields. A count of the rows takes the place of each distinct count. */
+    /** Aggregates by some fields. A placeholder takes the place of each distinct count. */
     private PlanNode byFields(PlanNode rows, List<SerializableFunction<?, ?>> fields, List<Part> parts) {
         List<Part> others = parts.stream()
-                .map(part -> isDistinct(part) ? GroupedColumns.counting() : part)
+                .map(part -> isDistinct(part) ? Distinct.PLACEHOLDER : part)
                 .toList();
         return aggregate(
                 rows,

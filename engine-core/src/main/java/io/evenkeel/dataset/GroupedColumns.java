@@ -88,7 +88,7 @@ final class GroupedColumns {
                     ComparedValues.conversion(field, source));
         }
         if (parts.isEmpty()) {
-            parts.add(counting());
+            parts.add(Distinct.PLACEHOLDER);
         }
     }
 
@@ -136,10 +136,6 @@ final class GroupedColumns {
 
     static SerializableFunction<Object, Object> element(int index) {
         return new StateFunction(new ElementAt(index));
-    }
-
-    static PartsCombiner.Part counting() {
-        return new PartsCombiner.Part(SameValue.function(), Combiners.untyped(Combiners.counting()));
     }
 
     /** Returns the results of the groups of some rows. */

@@ -99,7 +99,7 @@ public final class CombinerInputs {
     private static Optional<Input> of(
             Combiner<?, ?> combiner, @Nullable SerializableFunction<Object, Object> function) {
         if (combiner instanceof LongCombiner<?> longs) {
-            return Optional.of(new Input(function, longs.kind() == LongCombiner.Kind.COUNT ? Kind.CALLED : Kind.LONG));
+            return Optional.of(new Input(function, longs.kind().ignoresValues() ? Kind.CALLED : Kind.LONG));
         }
         if (combiner instanceof NumberCombiner) {
             return Optional.of(new Input(function, Kind.LONG));

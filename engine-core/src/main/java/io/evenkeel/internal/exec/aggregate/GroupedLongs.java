@@ -77,9 +77,10 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     }
 
     private void addLongs(int[] groups, int rows, long[] numbers) {
-        switch (kind) {
-            case SUM, COUNT -> sum(combined, groups, rows, numbers);
-            case MIN, MAX -> minOrMax(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
+        if (kind == LongCombiner.Kind.MIN || kind == LongCombiner.Kind.MAX) {
+            minOrMax(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
+        } else {
+            sum(combined, groups, rows, numbers);
         }
     }
 

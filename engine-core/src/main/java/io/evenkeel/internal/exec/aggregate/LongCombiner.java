@@ -9,7 +9,7 @@ import java.util.Locale;
  * another value fails, and a value of another class fails with a {@link ClassCastException}. Immutable.
  *
  * @param kind the operation
- * @param <V> the values: {@link Long}, or any type if they are counted
+ * @param <V> the values: {@link Long}, or any type if they are counted or ignored
  */
 public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
 
@@ -18,7 +18,14 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
         SUM,
         MIN,
         MAX,
-        COUNT;
+        COUNT,
+        /** The state is always 1, and takes no memory: only the keys matter. */
+        EXISTS;
+
+        /** Returns whether the values are only counted or ignored, and so may have any class. */
+        boolean ignoresValues() {
+            return this == COUNT || this == EXISTS;
+        }
 
         /** Returns the merged state. */
         public long merge(long first, long second) {
@@ -26,18 +33,19 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
                 case SUM, COUNT -> first + second;
                 case MIN -> Math.min(first, second);
                 case MAX -> Math.max(first, second);
+                case EXISTS -> 1;
             };
         }
     }
 
     @Override
     public Long create(V value) {
-        return kind == Kind.COUNT ? (Long) 1L : (Long) value;
+        return kind.ignoresValues() ? (Long) 1L : (Long) value;
     }
 
     @Override
     public Long add(Long combined, V value) {
-        return kind == Kind.COUNT ? combined + 1 : (Long) kind.merge(combined, (Long) value);
+        return kind.merge(combined, create(value));
     }
 
     @Override
@@ -47,7 +55,7 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
 
     @Override
     public GroupedAccumulator<V, Long> accumulator() {
-        return new GroupedLongs<>(kind);
+        return kind == Kind.EXISTS ? new GroupedOnes<>() : new GroupedLongs<>(kind);
     }
 
     @Override
@@ -67,6 +75,6 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
 
     @Override
     public String describe() {
-        return kind.name().toLowerCase(Locale.ROOT) + " of longs";
+        return kind == Kind.EXISTS ? "distinct keys" : kind.name().toLowerCase(Locale.ROOT) + " of longs";
     }
 }
