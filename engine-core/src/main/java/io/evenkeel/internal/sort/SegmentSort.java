@@ -26,6 +26,9 @@ public final class SegmentSort {
     /** Whether keys with equal prefixes are equal. */
     private boolean isExact;
 
+    /** Whether the leading fields of a batch have not decided its order. Later batches then go by all fields at once. */
+    private boolean hadTies;
+
     public SegmentSort(KeyOrder order) {
         this.order = order;
     }
@@ -39,7 +42,7 @@ public final class SegmentSort {
     public boolean sort(Batch keys, int[] starts, int[] into) {
         int fields = addFields(keys);
         boolean isSorted = fields == order.fields().size();
-        if (fields > 0) {
+        if (isSorted || (fields > 0 && !hadTies)) {
             sortSegments(keys.size(), starts);
             // A last field that only breaks ties, such as a string id, is often not needed.
             isSorted = isSorted || !hasTies(starts);
@@ -48,6 +51,7 @@ public final class SegmentSort {
             if (!useRanks(keys)) {
                 return false;
             }
+            hadTies = true;
             sortSegments(keys.size(), starts);
         }
         copyPositions(keys.size(), into);
@@ -89,7 +93,7 @@ public final class SegmentSort {
         for (int field = 0; field <= last; field++) {
             Batch values = rest;
             if (field < last) {
-                Batch pair = present(rest); // the pairs that hold the fields are never null
+                Batch pair = rest.present(); // the pairs that hold the fields are never null
                 if (pair.rowType().kind() != RowType.Kind.PARTS) {
                     return field;
                 }
@@ -105,14 +109,10 @@ public final class SegmentSort {
         return last + 1;
     }
 
-    private static Batch present(Batch values) {
-        return values.rowType().kind() == RowType.Kind.NULLABLE ? values.part(0) : values;
-    }
-
     /** Returns false if the order of the field is not that of its words. */
     private boolean addField(Batch field, KeyOrder.Direction direction) {
         int count = field.size();
-        Batch values = present(field);
+        Batch values = field.present();
         RowType type = values.rowType();
         long[] flags = values == field || field.column(0).isAlwaysSet()
                 ? null

@@ -112,6 +112,16 @@ public final class Batch {
         return rows;
     }
 
+    /** Returns the rows without their null flag, if they have one. */
+    public Batch present() {
+        return rowType.kind() == RowType.Kind.NULLABLE ? part(0) : this;
+    }
+
+    /** Returns whether the null flag of a row is 0. An encoded value may be null too. */
+    public boolean hasNull() {
+        return rowType.kind() == RowType.Kind.NULLABLE && column(0).hasZero(size);
+    }
+
     /** Returns the first {@link #part} of pairs. */
     public Batch keys() {
         return part(0);

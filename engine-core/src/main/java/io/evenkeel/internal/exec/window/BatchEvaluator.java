@@ -12,24 +12,28 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchPicker;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes one window function for a batch of whole partitions. Ranks, sessions and offsets are computed on the vectors, and other
+ * Computes one window function for a batch of whole partitions. Ranks, sessions, offsets and frames are computed on the vectors, and other
  * functions by their {@link Evaluator}. Confined to the task's thread.
  */
 final class BatchEvaluator {
     private final WindowCall call;
     private final RowOrder order;
     private final @Nullable FieldEvaluator shifted;
+    private final @Nullable BatchFrames frames;
     private final int[] sources = new int[Batch.MAX_ROWS];
     private final BatchPicker picker = new BatchPicker();
     private final Batch ranks = new Batch(RowType.LONG);
     private final ResultColumn results;
     private final PartsRead read;
+
+    /** The sort keys, if the evaluators read them. */
+    private final @Nullable Object[] keys = new Object[Batch.MAX_ROWS];
+
     private final RowDecoder rowDecoder;
     private @Nullable RowDecoder keyDecoder;
 
@@ -38,6 +42,9 @@ final class BatchEvaluator {
         this.order = order;
         this.shifted = call instanceof WindowCall.Shift shift && shift.fallback() == null
                 ? new FieldEvaluator(rows, shift.field(), codecs)
+                : null;
+        this.frames = call instanceof WindowCall.Aggregation aggregation
+                ? new BatchFrames(aggregation, order, rows, codecs)
                 : null;
         this.results = new ResultColumn(codecs);
         this.read = call.partsRead();
@@ -111,28 +118,42 @@ final class BatchEvaluator {
     }
 
     private @Nullable Batch byEvaluators(Batch rows, int[] starts, @Nullable GroupSorter sorter) throws Exception {
-        IntFunction<@Nullable Object> decoded = rowDecoder.ofParts(rows, read);
-        @Nullable Object[] keys = new Object[rows.size()];
-        if (sorter != null && call.readsSortKeys()) {
-            Batch sortKeys = sorter.sortKeys();
-            if (keyDecoder == null || !keyDecoder.rowType().equals(sortKeys.rowType())) {
-                keyDecoder = new RowDecoder(sortKeys.rowType());
-            }
-            Arrays.setAll(keys, keyDecoder.ofUnchanging(sortKeys));
-        }
         results.clear();
+        BatchFrames found = frames != null && frames.find(starts, sorter) ? frames : null;
+        Evaluator ofBatch = found == null ? null : found.ofBatch(rows);
+        if (ofBatch != null) {
+            return addResults(ofBatch, 0, rows.size()) ? results.build() : null;
+        }
+        if (found == null && sorter != null && call.readsSortKeys()) {
+            decodeKeys(sorter.sortKeys());
+        }
+        IntFunction<@Nullable Object> decoded = rowDecoder.ofParts(rows, read);
         for (int group = 1; group < starts.length; group++) {
-            if (!addResults(new SortedRows.InBatch(decoded, keys, starts[group - 1], starts[group]))) {
+            int first = starts[group - 1];
+            WindowPartition partition =
+                    new WindowPartition(order, new SortedRows.InBatch(decoded, keys, first, starts[group]));
+            Evaluator evaluator =
+                    found == null ? Evaluator.of(call, 0, partition, true) : found.ofPartition(partition, first);
+            if (!addResults(evaluator, first, starts[group])) {
                 return null;
             }
         }
         return results.build();
     }
 
-    private boolean addResults(SortedRows.InBatch rows) throws Exception {
-        Evaluator evaluator = Evaluator.of(call, 0, new WindowPartition(order, rows), true);
-        for (int position = 0; position < rows.end() - rows.start(); position++) {
-            Object result = evaluator.next(position, rows.key(position));
+    private void decodeKeys(Batch sortKeys) {
+        if (keyDecoder == null || !keyDecoder.rowType().equals(sortKeys.rowType())) {
+            keyDecoder = new RowDecoder(sortKeys.rowType());
+        }
+        IntFunction<@Nullable Object> decoded = keyDecoder.ofUnchanging(sortKeys);
+        for (int row = 0; row < sortKeys.size(); row++) {
+            keys[row] = decoded.apply(row);
+        }
+    }
+
+    private boolean addResults(Evaluator evaluator, int first, int end) throws Exception {
+        for (int position = 0; position < end - first; position++) {
+            Object result = evaluator.next(position, keys[first + position]);
             if (!results.accepts(result)) {
                 return false;
             }

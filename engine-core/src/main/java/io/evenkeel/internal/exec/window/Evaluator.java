@@ -34,6 +34,19 @@ interface Evaluator {
         WindowCall.Aggregation aggregation = (WindowCall.Aggregation) call;
         FrameEdge start = new FrameEdge(partition, aggregation.start(), false);
         FrameEdge end = new FrameEdge(partition, aggregation.end(), true);
+        return ofFrames(aggregation, number, partition, start::of, end::of);
+    }
+
+    /** Returns one end of the frame of each row, as {@link FrameEdge#of} does. */
+    @FunctionalInterface
+    interface Edge {
+        long of(long position, @Nullable Object key) throws Exception;
+    }
+
+    /** Returns the evaluator of an aggregation over the given frames. */
+    static Evaluator ofFrames(
+            WindowCall.Aggregation aggregation, int number, WindowPartition partition, Edge start, Edge end)
+            throws Exception {
         if (aggregation.stateKind().isRemovable() && !aggregation.isOfWholePartition()) {
             FrameValues values = FrameValues.of(partition, aggregation);
             return (position, key) -> values.result(start.of(position, key), end.of(position, key));

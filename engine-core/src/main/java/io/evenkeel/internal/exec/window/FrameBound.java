@@ -31,6 +31,12 @@ public sealed interface FrameBound extends Serializable {
         public String describe() {
             return "row " + offset;
         }
+
+        /** Returns the first row of the frame of a row in a partition of {@code count} rows, or the first row after it. */
+        long edge(long position, long count, boolean isEnd) {
+            long bounded = Math.max(-count, Math.min(count, offset));
+            return Math.max(0, Math.min(count, position + bounded + (isEnd ? 1 : 0)));
+        }
     }
 
     /** The peers of the current row. */
@@ -96,7 +102,7 @@ public sealed interface FrameBound extends Serializable {
             return new NumberDistance(offset.negate());
         }
 
-        private int compareLongs(long from, long to) {
+        int compareLongs(long from, long to) {
             long difference = to - from;
             boolean overflows = ((to ^ from) & (to ^ difference)) < 0;
             return isWhole && !overflows
@@ -112,6 +118,9 @@ public sealed interface FrameBound extends Serializable {
 
     /** A distance between points in time. */
     record TimeDistance(Duration offset) implements Distance {
+
+        private static final long NANOS_PER_SECOND = 1_000_000_000;
+
         @Override
         public String describe() {
             return "range " + offset;
@@ -133,8 +142,17 @@ public sealed interface FrameBound extends Serializable {
             return Duration.between(time(from), time(to)).compareTo(offset);
         }
 
-        private int compareDistance(long seconds, long nanos) {
-            return Duration.ofSeconds(seconds, nanos).compareTo(offset);
+        /** Does the same, given the differences of the seconds and of the nanoseconds. */
+        int compareDistance(long seconds, long nanos) {
+            return compareTo(offset, seconds, nanos);
+        }
+
+        /** Compares such a difference with any duration. */
+        static int compareTo(Duration duration, long seconds, long nanos) {
+            long whole = seconds + Math.floorDiv(nanos, NANOS_PER_SECOND);
+            return whole == duration.toSeconds()
+                    ? Long.compare(Math.floorMod(nanos, NANOS_PER_SECOND), duration.toNanosPart())
+                    : Long.compare(whole, duration.toSeconds());
         }
 
         @Override

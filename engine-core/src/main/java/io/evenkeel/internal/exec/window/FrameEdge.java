@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.window;
 
-import io.evenkeel.internal.codec.KeyOrder;
 import org.jspecify.annotations.Nullable;
 
 /** The position of one end of a frame, which never moves backwards. Confined to the task's thread. */
@@ -8,6 +7,7 @@ final class FrameEdge {
     private final WindowPartition partition;
     private final FrameBound bound;
     private final boolean isEnd;
+    private final boolean isDescending;
     private @Nullable RowCursor rows;
 
     /** Of a range frame: the first row that is not known to precede the edge. */
@@ -16,12 +16,8 @@ final class FrameEdge {
     FrameEdge(WindowPartition partition, FrameBound bound, boolean isEnd) {
         this.partition = partition;
         this.isEnd = isEnd;
-        this.bound = bound instanceof FrameBound.Distance distance && isDescending() ? distance.negated() : bound;
-    }
-
-    private boolean isDescending() {
-        return partition.order().comparator() instanceof KeyOrder order
-                && order.fields().get(0).isDescending();
+        this.isDescending = partition.order().isDescending();
+        this.bound = bound instanceof FrameBound.Distance distance && isDescending ? distance.negated() : bound;
     }
 
     /** Returns the position of the first row of a row's frame, or of the first row after the frame. */
@@ -30,8 +26,7 @@ final class FrameEdge {
         if (bound instanceof FrameBound.Unbounded) {
             return isEnd ? count : 0;
         } else if (bound instanceof FrameBound.Position row) {
-            long offset = Math.max(-count, Math.min(count, row.offset()));
-            return Math.max(0, Math.min(count, position + offset + (isEnd ? 1 : 0)));
+            return row.edge(position, count, isEnd);
         }
         rows = rows == null ? partition.cursor() : rows;
         while (next < count && precedes(rows.key(next), key)) {
@@ -48,7 +43,7 @@ final class FrameEdge {
     private boolean precedes(@Nullable Object key, @Nullable Object current) {
         int order;
         if (key != null && current != null && bound instanceof FrameBound.Distance distance) {
-            order = isDescending() ? -distance.compare(current, key) : distance.compare(current, key);
+            order = isDescending ? -distance.compare(current, key) : distance.compare(current, key);
         } else {
             order = partition.order().compare(key, current);
         }

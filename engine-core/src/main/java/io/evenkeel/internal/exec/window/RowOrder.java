@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.lambda.SameValue;
 import java.io.Serializable;
 import java.util.Comparator;
@@ -24,5 +25,10 @@ public record RowOrder(
 
     int compare(@Nullable Object leftKey, @Nullable Object rightKey) {
         return comparator == null ? 0 : comparator.compare(leftKey, rightKey);
+    }
+
+    /** Returns whether it is an order by fields of which the first descends. */
+    boolean isDescending() {
+        return comparator instanceof KeyOrder order && order.fields().get(0).isDescending();
     }
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * enough to the one before. Confined to the task's thread.
  */
 final class Runs {
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final RowOrder order;
 
@@ -69,10 +68,7 @@ final class Runs {
 
     /** Returns whether a pause is at most the gap, given the differences of the seconds and of the nanoseconds of two instants. */
     static boolean isWithin(Duration gap, long seconds, long nanos) {
-        long borrow = nanos >> (Long.SIZE - 1);
-        return seconds + borrow == gap.toSeconds()
-                ? nanos + (borrow & NANOS_PER_SECOND) <= gap.toNanosPart()
-                : seconds + borrow < gap.toSeconds();
+        return FrameBound.TimeDistance.compareTo(gap, seconds, nanos) <= 0;
     }
 
     /** Returns the number of the current run, from 1. */
