@@ -110,7 +110,7 @@ final class Actions {
                 }
                 return true;
             };
-            DynamicFilter bound = new DynamicFilter(Projections.untyped(key), found -> heap.admits((K) found));
+            DynamicFilter bound = new DynamicFilter(Projections.untyped(key), found -> heap.admits((K) found), null);
             rows.forEachRemaining(key instanceof SameValue ? sink : RowWiseSink.ignoring(sink, bound));
             ResultWriter<T> smallest = new ResultWriter<>(context.codecs(), driver);
             heap.sorted().forEach(smallest::add);

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows with the smallest keys so far. Of equal keys the earlier ones stay. Keys and rows may be null, and are not
@@ -36,6 +37,12 @@ public final class TopHeap<K, T> {
     /** Returns whether a row with this key belongs in the heap. This only becomes stricter, so it is a dynamic filter. */
     public boolean admits(K key) {
         return !isFull() || (count > 0 && order.compare(key, best.element().key()) < 0);
+    }
+
+    /** Returns the last key if the heap is full, and otherwise null. */
+    @Nullable
+    K bound() {
+        return count > 0 && isFull() ? best.element().key() : null;
     }
 
     /** Adds a row whose key is {@linkplain #admits admitted}. */

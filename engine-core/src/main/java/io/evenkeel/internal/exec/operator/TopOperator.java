@@ -51,7 +51,7 @@ public record TopOperator(int count, Comparator<Object> order)
             throws Exception {
         TopHeap<Object, Pair<Object, Object>> best = new TopHeap<>(count, order);
         if (count > 0) {
-            input.forEachRemaining(new TopRows(best));
+            input.forEachRemaining(new TopRows(best, order));
         }
         return new IteratorRecords<>(best.sorted().iterator(), input::close);
     }

@@ -1,16 +1,19 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.exec.project.BoundFilter;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the heap of a {@link TopOperator}. Of a batch it creates only the keys, and the few rows that enter the heap (late
+ * Fills the heap of a {@link TopOperator}. Of a batch it creates at most the keys, and the few rows that enter the heap (late
  * materialisation). Its bound lets a scan decode the other columns only for those rows. Confined to the task's thread.
  */
 @SuppressWarnings("NullAway") // keys may be null
@@ -18,11 +21,14 @@ final class TopRows implements ColumnSink {
 
     private final TopHeap<Object, Pair<Object, Object>> best;
 
+    private final DynamicFilter filter;
     private @Nullable ColumnRows planned;
     private @Nullable PairProjection projection;
 
-    TopRows(TopHeap<Object, Pair<Object, Object>> best) {
+    TopRows(TopHeap<Object, Pair<Object, Object>> best, Comparator<Object> order) {
         this.best = best;
+        this.filter = DynamicFilter.ofPairs(
+                best::admits, order instanceof KeyOrder fields ? new BoundFilter(fields, best::bound) : null);
     }
 
     @Override
@@ -44,7 +50,8 @@ final class TopRows implements ColumnSink {
             return rows.push(this);
         }
         columns.filter().forEach(rows, (positions, found) -> {
-            for (int i = 0; i < found; i++) {
+            int candidates = filter.narrow(rows, columns.key(), positions, found);
+            for (int i = 0; i < candidates; i++) {
                 offer(rows, columns, positions[i]);
             }
         });
@@ -53,7 +60,7 @@ final class TopRows implements ColumnSink {
 
     @Override
     public DynamicFilter dynamicFilter() {
-        return DynamicFilter.ofPairs(best::admits);
+        return filter;
     }
 
     private void offer(ColumnRows rows, PairProjection columns, int position) throws Exception {

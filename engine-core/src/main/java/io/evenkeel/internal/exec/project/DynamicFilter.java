@@ -2,23 +2,33 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A condition on the rows of a sink that can only become stricter while they arrive, such as the bound of a top-n. A scan
  * may leave out a row whose key it does not admit. Confined to the task's thread.
  *
  * @param key the function of a row that is tested; a scan calls it only if it is pure
+ * @param bound rejects some of the same keys on their vectors; null if they can only be tested as objects
  */
-public record DynamicFilter(SerializableFunction<Object, Object> key, Predicate<Object> admits) {
+public record DynamicFilter(
+        SerializableFunction<Object, Object> key,
+        Predicate<Object> admits,
+        @Nullable BoundFilter bound) {
 
     /** Returns a condition on the keys of pairs. */
-    public static DynamicFilter ofPairs(Predicate<Object> admits) {
-        return new DynamicFilter(PairProjection.KEY, admits);
+    public static DynamicFilter ofPairs(Predicate<Object> admits, @Nullable BoundFilter bound) {
+        return new DynamicFilter(PairProjection.KEY, admits, bound);
+    }
+
+    /** Removes some of the rows that it does not admit from their positions, and returns the number of the others. */
+    public int narrow(ColumnRows rows, RowProjection keys, int[] positions, int count) {
+        return bound == null ? count : bound.narrow(rows, keys, positions, count);
     }
 
     /** Returns the same condition on the input of a map step. */
     DynamicFilter before(SerializableFunction<Object, Object> step) {
         SerializableFunction<Object, Object> ofResult = key;
-        return new DynamicFilter(row -> ofResult.apply(step.apply(row)), admits);
+        return new DynamicFilter(row -> ofResult.apply(step.apply(row)), admits, bound);
     }
 }

@@ -74,6 +74,12 @@ public final class RowProjection {
                         .map(form -> new RowProjection(records, form, function, null));
     }
 
+    /** Returns the layout of the results if the function only rearranges columns; otherwise null. */
+    @Nullable
+    RowForm copiedForm() {
+        return computed == null ? form : null;
+    }
+
     /** Returns whether it computes an object such as a string for each row. */
     public boolean makesObjects() {
         return computed != null && !computed.areNumbers();

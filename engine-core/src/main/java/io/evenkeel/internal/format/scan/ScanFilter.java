@@ -195,6 +195,7 @@ public final class ScanFilter {
             }
             size = filter == null ? -1 : filter.find(rows, 0, rows.size(), positions);
             if (size > 0 && dynamic != null && key != null) {
+                size = dynamic.narrow(rows, key, positions, size);
                 size = keepAdmitted(rows, key, dynamic.admits());
             }
             return rows.size();
