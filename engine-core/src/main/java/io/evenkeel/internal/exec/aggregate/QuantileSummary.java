@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import java.util.Arrays;
+import java.util.function.DoublePredicate;
 
 /**
  * A sketch for approximate quantiles (Manku, Rajagopalan and Lindsay, 1998). It holds full buffers of {@value #SIZE}
@@ -136,22 +137,37 @@ public final class QuantileSummary {
         return buffers.length == 1 ? buffers[0][(int) rank - 1] : atRank(buffers, rank);
     }
 
-    /** Merges sorted buffers up to a rank that they reach. */
+    /** Returns the smallest number that has at least this rank, by a binary search in each sorted buffer. */
     private static double atRank(double[][] buffers, long rank) {
-        int[] next = new int[buffers.length];
         double number = Double.NaN;
-        for (long below = 0; below < rank; ) {
-            int smallest = -1;
-            for (int i = 0; i < buffers.length; i++) {
-                if (next[i] < buffers[i].length && (smallest < 0 || Double.compare(buffers[i][next[i]], number) < 0)) {
-                    smallest = i;
-                    number = buffers[i][next[i]];
-                }
-            }
-            next[smallest]++;
-            below += weight(smallest);
+        for (double[] buffer : buffers) {
+            int index = firstIndex(buffer, candidate -> rankOf(buffers, candidate) >= rank);
+            number = index < buffer.length ? smaller(number, buffer[index]) : number;
         }
         return number;
+    }
+
+    /** Returns how many of the represented numbers are not above this one. */
+    private static long rankOf(double[][] buffers, double number) {
+        long rank = 0;
+        for (int i = 0; i < buffers.length; i++) {
+            rank += weight(i) * firstIndex(buffers[i], other -> Double.compare(other, number) > 0);
+        }
+        return rank;
+    }
+
+    /** Returns the index from which a condition holds for all sorted numbers. */
+    private static int firstIndex(double[] sorted, DoublePredicate condition) {
+        int low = 0;
+        for (int high = sorted.length; low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (condition.test(sorted[middle])) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
     }
 
     /** Returns how many numbers an element of {@code summary[index]} represents. */
