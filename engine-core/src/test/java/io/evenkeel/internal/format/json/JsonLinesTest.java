@@ -515,6 +515,7 @@ class JsonLinesTest {
 
     @Test
     void theWriterKeepsNoStateForEachPathOfARecursiveRecord() throws Exception {
+        write(Collections.nCopies(1_000, path(0, 7))); // loads the classes
         long onePath = bytesAllocatedToWrite(Collections.nCopies(1_000, path(0, 7)));
         long manyPaths = bytesAllocatedToWrite(
                 IntStream.range(0, 1_000).mapToObj(bits -> path(bits, 7)).toList());
