@@ -333,4 +333,17 @@ final class ColumnarOperatorsTest {
                         .count())
                 .hasMessageContaining("'id'");
     }
+
+    @Test
+    void peersOfAnUnorderedInputHaveOneOrderOnEveryPath() {
+        Dataset<Visit> reversed = session.of(
+                ALL.stream().sorted(Comparator.comparing(Visit::id).reversed()).toList());
+        List<Result> expected = inColumns(window(visits.distinct(), visit -> null), Result.class);
+        assertSameRows(window(reversed.distinct(), visit -> null).collect(), expected);
+        assertSameRows(
+                window(reversed.distinct(), visit -> null)
+                        .mapPartitions(pulled -> pulled)
+                        .collect(),
+                expected);
+    }
 }

@@ -52,7 +52,7 @@ final class PresortedGroups {
             return false;
         }
         sorter = sorter == null ? new GroupSorter(decoder.rowType(), field, KeyOrder.ASCENDING, codecs) : sorter;
-        Batch sorted = sorter.sort(batch);
+        Batch sorted = sorter.sort(batch, null);
         if (sorted == null) {
             needsObjects = true;
             return false;

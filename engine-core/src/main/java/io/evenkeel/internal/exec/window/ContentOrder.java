@@ -3,6 +3,8 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.ContentHash;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.ValueList;
 import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
@@ -12,11 +14,12 @@ import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.EncodingHasher;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders pairs by the hash of the content of their values. This gives peers a reproducible order if they arrive in an
+ * Orders values by the hash of their content. This gives peers a reproducible order if they arrive in an
  * arbitrary one. Confined to the task's thread.
  */
 final class ContentOrder {
@@ -25,14 +28,30 @@ final class ContentOrder {
     /** Null if the encodings of the values suffice. */
     private final @Nullable ContentHash decoded;
 
-    private final RowType pairType;
+    private final RowType valueType;
     private final RoutingChecksum checksum;
 
     ContentOrder(RowType pairType, TaskContext context) {
-        this.pairType = pairType;
+        this.valueType = pairType.parts().get(1);
         this.checksum = RoutingChecksum.of(context);
-        this.decoded =
-                ContentHash.isEncodedByContent(pairType.parts().get(1)) ? null : new ContentHash(context.codecs());
+        this.decoded = ContentHash.isEncodedByContent(valueType) ? null : new ContentHash(context.codecs());
+    }
+
+    /** Returns the order of a window's peers, or null if they keep that of their arrival. */
+    static @Nullable ContentOrder ofPeers(WindowSpec spec, ReduceInputs inputs) {
+        return spec.ordersPeersByContent() ? new ContentOrder(inputs.pairType(0), inputs.context()) : null;
+    }
+
+    /** Returns the position of each of a few values in the order. */
+    long[] ofGroup(ValueList values) throws IOException {
+        long[] all = new long[Math.toIntExact(values.count())];
+        BatchSource batches = values.batches();
+        for (int done = 0; done < all.length; ) {
+            Batch batch = Objects.requireNonNull(batches.next());
+            System.arraycopy(of(batch), 0, all, done, batch.size());
+            done += batch.size();
+        }
+        return all;
     }
 
     /** Returns the position of each value in the order. The array is valid until the next call. */
@@ -75,17 +94,13 @@ final class ContentOrder {
         }
     }
 
-    /** Reads and closes the pairs, and returns them in the order. The caller closes the result. */
-    BatchSource sort(BatchSource pairs, SpillContext spills, boolean addsToChecksum) throws IOException {
-        Sorter sorter = new Sorter(spills, SortOrder.natural(RowType.LONG, false), pairType);
-        try (pairs) {
+    /** Returns any number of values in the order. The caller closes the result. */
+    BatchSource sort(BatchSource values, SpillContext spills) throws IOException {
+        Sorter sorter = new Sorter(spills, SortOrder.natural(RowType.LONG, false), valueType);
+        try {
             Batch hashes = new Batch(RowType.LONG);
-            for (Batch batch = pairs.next(); batch != null; batch = pairs.next()) {
-                long[] positions = of(batch.values());
-                if (addsToChecksum) {
-                    addToChecksum(positions, batch.size());
-                }
-                System.arraycopy(positions, 0, hashes.column(0).open(batch.size()), 0, batch.size());
+            for (Batch batch = values.next(); batch != null; batch = values.next()) {
+                System.arraycopy(of(batch), 0, hashes.column(0).open(batch.size()), 0, batch.size());
                 hashes.size(batch.size());
                 sorter.add(hashes, batch);
             }

@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.sort.ObjectSort;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
+import io.evenkeel.internal.sort.TieBreaker;
 import io.evenkeel.internal.spill.BatchList;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
@@ -18,7 +19,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts the values of one key after another. Peers keep their order. Confined to the task's thread. */
+/** Sorts the values of one key after another. Peers keep their order, unless a window orders them by content. Confined to the task's thread. */
 final class RowSorter {
     private final ReduceInputs inputs;
     private final RowOrder order;
@@ -26,8 +27,19 @@ final class RowSorter {
     private final ObjectSort byKey;
 
     private final FieldEvaluator keys;
+    private final @Nullable ContentOrder content;
+    private final TieBreaker ties = new TieBreaker();
+
+    RowSorter(ReduceInputs inputs, WindowSpec window) {
+        this(inputs, 0, window.order(), ContentOrder.ofPeers(window, inputs));
+    }
 
     RowSorter(ReduceInputs inputs, int input, RowOrder order) {
+        this(inputs, input, order, null);
+    }
+
+    private RowSorter(ReduceInputs inputs, int input, RowOrder order, @Nullable ContentOrder content) {
+        this.content = content;
         this.inputs = inputs;
         this.order = order;
         this.decoder = new RowDecoder(inputs.pairType(input).parts().get(1));
@@ -47,18 +59,26 @@ final class RowSorter {
         }
         BatchList list = new BatchList(inputs.spills(), decoder.rowType());
         try {
-            Comparator<Object> comparator = order.comparator();
-            if (comparator == null) {
-                copy(values.batches(), list);
-            } else {
-                while (!sortBatches(values.batches(), comparator, list)) {
-                    inputs.context().checkCancelled();
-                }
+            while (!trySort(values, list)) {
+                inputs.context().checkCancelled();
             }
             return new SortedRows.Spillable(list, decoder, order);
         } catch (Throwable e) {
             Closing.after(e, list);
             throw e;
+        }
+    }
+
+    /** Returns false as {@link #sortBatches} does. */
+    private boolean trySort(ValueList values, BatchList into) throws Exception {
+        try (BatchSource byContent = content == null ? null : content.sort(values.batches(), inputs.spills())) {
+            BatchSource rows = byContent == null ? values.batches() : byContent;
+            Comparator<Object> comparator = order.comparator();
+            if (comparator != null) {
+                return sortBatches(rows, comparator, into);
+            }
+            copy(rows, into);
+            return true;
         }
     }
 
@@ -70,7 +90,16 @@ final class RowSorter {
             rows[next] = row;
             sortKeys[next++] = order.keyOf(row);
         }
-        return new SortedRows.InMemory(rows, sortKeys, byKey.order(sortKeys));
+        int[] sorted = byKey.order(sortKeys);
+        ContentOrder peers = content;
+        if (peers != null) {
+            ties.apply(
+                    sorted,
+                    new int[] {0, sorted.length},
+                    index -> order.compare(sortKeys[sorted[index - 1]], sortKeys[sorted[index]]) == 0,
+                    () -> peers.ofGroup(values));
+        }
+        return new SortedRows.InMemory(rows, sortKeys, sorted);
     }
 
     /** Returns false, with nothing added, if a later batch has widened the type of the keys. That happens a few times. */

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.GroupBatch;
 import io.evenkeel.internal.exec.group.GroupSorter;
 import io.evenkeel.internal.vector.Batch;
@@ -18,6 +19,7 @@ final class WindowBatches {
     /** Null if the rows have no order. */
     private final @Nullable GroupSorter sorter;
 
+    private final @Nullable ContentOrder content;
     private final List<BatchEvaluator> evaluators;
     private final ResultColumn[] added;
     private final BatchBuilder singleKey;
@@ -25,7 +27,10 @@ final class WindowBatches {
     private final int[] groupOfRow = new int[Batch.MAX_ROWS];
 
     /** @param spec must be {@link #supports supported} */
-    WindowBatches(WindowSpec spec, RowType pairs, CodecRegistry codecs) {
+    WindowBatches(WindowSpec spec, ReduceInputs inputs) {
+        RowType pairs = inputs.pairType(0);
+        CodecRegistry codecs = inputs.codecs();
+        this.content = ContentOrder.ofPeers(spec, inputs);
         RowType rows = pairs.parts().get(1);
         RowOrder order = spec.order();
         this.sorter = order.comparator() instanceof KeyOrder fields
@@ -39,14 +44,16 @@ final class WindowBatches {
     }
 
     static boolean supports(WindowSpec spec) {
-        return (spec.order().comparator() == null || spec.order().comparator() instanceof KeyOrder)
+        return (spec.order().comparator() == null
+                        ? !spec.ordersPeersByContent()
+                        : spec.order().comparator() instanceof KeyOrder)
                 && spec.calls().stream().allMatch(WindowCall::isPure);
     }
 
     /** Returns the output for whole partitions, or null if it must be computed row by row. */
     @Nullable
     Batch ofPartitions(GroupBatch groups) {
-        Batch rows = sorter == null ? groups.values() : sorter.sort(groups);
+        Batch rows = sorter == null ? groups.values() : sorter.sort(groups, content == null ? null : content::of);
         if (rows == null) {
             return null;
         }

@@ -74,7 +74,7 @@ public final class WindowRecords implements Records<Object> {
         this.readsSortKeys = spec.calls().stream().anyMatch(WindowCall::readsSortKeys);
         this.batchesLargePartitions = WindowBatches.supports(spec);
         this.batchesSmallPartitions = batchesLargePartitions && partitions == null;
-        this.sorter = new RowSorter(inputs, 0, spec.order());
+        this.sorter = new RowSorter(inputs, spec);
         this.evaluators = new Evaluator[spec.calls().size()];
         this.groups = group(inputs, spec, inputs.batches(0));
     }
@@ -84,19 +84,14 @@ public final class WindowRecords implements Records<Object> {
         return new WindowRecords(inputs, spec, null);
     }
 
-    /** Reads and closes the pairs of the first input, and returns their groups with peers in their final order. */
+    /** Reads and closes the pairs of the first input, and returns their groups . */
     static KeyGroups group(ReduceInputs inputs, WindowSpec spec, BatchSource pairs) throws Exception {
-        ContentOrder content =
-                spec.ordersPeersByContent() ? new ContentOrder(inputs.pairType(0), inputs.context()) : null;
+        ContentOrder content = ContentOrder.ofPeers(spec, inputs);
+        // Which rows a limit drops depends on memory, so the checksum comes first.
+        BatchSource rows = content == null ? pairs : content.addingToChecksum(pairs);
         GroupLimit limit = spec.limit();
-        BatchSource rows = pairs;
         if (limit != null) {
-            // Which rows are dropped depends on memory, so the checksum comes first.
-            rows = LimitedGroups.of(
-                    inputs, spec.order(), limit, content == null ? rows : content.addingToChecksum(rows));
-        }
-        if (content != null) {
-            rows = content.sort(rows, inputs.spills(), limit == null);
+            rows = LimitedGroups.of(inputs, spec.order(), limit, rows);
         }
         return new KeyGroups(inputs, 0, rows, limit == null ? inputs.bytes(0) : 0);
     }
@@ -146,7 +141,7 @@ public final class WindowRecords implements Records<Object> {
     }
 
     private WindowBatches batches() {
-        batches = batches == null ? new WindowBatches(spec, inputs.pairType(0), inputs.codecs()) : batches;
+        batches = batches == null ? new WindowBatches(spec, inputs) : batches;
         return batches;
     }
 

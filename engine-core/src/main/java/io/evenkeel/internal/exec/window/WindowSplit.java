@@ -113,7 +113,7 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
         try (KeyGroups groups = WindowRecords.group(inputs, spec, inputs.batches(0))) {
             while (groups.next()) {
                 if (StructuralEquality.equals(key, groups.key())) {
-                    return new RowSorter(inputs, 0, spec.order()).sort(groups.values());
+                    return new RowSorter(inputs, spec).sort(groups.values());
                 }
             }
         }
@@ -131,7 +131,7 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
         public void run(ReduceInputs inputs, HotPart part, LaneWriter output) throws Exception {
             GroupHasher hasher = KeyLanes.hasher(part, inputs);
             HashExtent pairs = new HashExtent(inputs.batches(0), hasher);
-            RowSorter sorter = new RowSorter(inputs, 0, spec.order());
+            RowSorter sorter = new RowSorter(inputs, spec);
             try (KeyGroups groups = WindowRecords.group(inputs, spec, pairs)) {
                 while (groups.next()) {
                     long hash = hasher.ofKey(groups.key());

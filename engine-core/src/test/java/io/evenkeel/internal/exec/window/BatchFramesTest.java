@@ -111,7 +111,7 @@ final class BatchFramesTest {
         SerializableFunction<Object, Object> finish = state -> Arrays.deepToString(new Object[] {state});
         for (KeyOrder direction : List.of(KeyOrder.ASCENDING, KeyOrder.DESCENDING)) {
             GroupSorter sorter = new GroupSorter(input.rowType(), KEY, direction, codecs);
-            Batch rows = sorter.sort(new GroupBatch(null, input.build(), STARTS));
+            Batch rows = sorter.sort(new GroupBatch(null, input.build(), STARTS), null);
             for (FrameBound start : bounds) {
                 for (FrameBound end : bounds) {
                     WindowCall.Aggregation call = new WindowCall.Aggregation(
