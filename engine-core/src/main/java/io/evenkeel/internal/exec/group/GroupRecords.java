@@ -32,7 +32,7 @@ public final class GroupRecords implements Records<Object> {
     private final @Nullable Comparator<Object> valueOrder;
 
     /** Null unless the values are sorted by a field. */
-    private @Nullable PresortedGroups presorted;
+    private final @Nullable PresortedGroups presorted;
 
     /** Null at the end. */
     private @Nullable GroupCursor groups;
@@ -43,11 +43,18 @@ public final class GroupRecords implements Records<Object> {
     /** The sorted values of the current group, if they are many. */
     private @Nullable SpillableValues sortedValues;
 
-    private GroupRecords(ReduceInputs inputs, int sides, boolean isCogroup, @Nullable Comparator<Object> valueOrder)
+    private GroupRecords(
+            ReduceInputs inputs,
+            int sides,
+            boolean isCogroup,
+            @Nullable Comparator<Object> valueOrder,
+            @Nullable SerializableFunction<Object, Object> field)
             throws IOException {
         this.context = inputs.spills();
         this.schema = GroupSchema.of(
                 IntStream.range(0, sides).mapToObj(inputs::pairType).toList());
+        this.presorted =
+                field == null ? null : new PresortedGroups(schema.values().get(0), field, inputs.codecs());
         this.grouping = new Grouping(
                 context,
                 schema,
@@ -75,21 +82,19 @@ public final class GroupRecords implements Records<Object> {
      */
     public static Records<Object> groupByKey(ReduceInputs inputs, @Nullable Comparator<Object> valueOrder)
             throws IOException {
-        return new GroupRecords(inputs, 1, false, valueOrder);
+        return new GroupRecords(inputs, 1, false, valueOrder, null);
     }
 
     /** Works like {@link #groupByKey} for an order that is the natural one of a pure field, nulls first. */
     public static Records<Object> sortedByField(
             ReduceInputs inputs, Comparator<Object> valueOrder, SerializableFunction<Object, Object> field)
             throws IOException {
-        GroupRecords records = new GroupRecords(inputs, 1, false, valueOrder);
-        records.presorted = new PresortedGroups(records.schema.values().get(0), field, inputs.codecs());
-        return records;
+        return new GroupRecords(inputs, 1, false, valueOrder, field);
     }
 
     /** Groups several inputs. A row has {@link Groups} of values. */
     public static Records<Object> cogroup(ReduceInputs inputs, int sides) throws IOException {
-        return new GroupRecords(inputs, sides, true, null);
+        return new GroupRecords(inputs, sides, true, null, null);
     }
 
     long ordinal() {
