@@ -3,9 +3,9 @@ package io.evenkeel.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.DecimalType;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.ScalarType;
 import java.io.Serializable;
-import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -66,7 +66,7 @@ public final class ColumnType implements Serializable {
                     ErrorCode.INVALID_ARGUMENT,
                     type.getTypeName() + " is not a scalar type; use list(…), map(…) or struct(…)");
         }
-        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        Class<?> boxed = Primitives.box(type);
         return new ColumnType(type.isEnum() ? String.class : boxed, null, 0, 0);
     }
 

@@ -3,6 +3,7 @@ package io.evenkeel.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.record.DeclaredValue;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordConverter;
 import io.evenkeel.internal.record.RowClass;
@@ -11,7 +12,6 @@ import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.SetElements;
 import io.evenkeel.internal.record.TypeMapping;
-import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ final class ColumnValues {
         if (value == null || type.isInstance(value)) {
             return (V) value;
         }
-        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        Class<?> boxed = Primitives.box(type);
         return (V) ScalarConversions.convert(value, boxed)
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,

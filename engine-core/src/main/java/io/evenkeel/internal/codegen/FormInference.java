@@ -6,7 +6,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.PartsRead;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Pair;

@@ -6,7 +6,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.VectorWriter;
 import io.evenkeel.record.Row;
 import java.lang.invoke.MethodType;

@@ -2,8 +2,8 @@ package io.evenkeel.internal.codegen;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;

@@ -2,8 +2,8 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordCode;
-import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.record.ColumnIndex;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;

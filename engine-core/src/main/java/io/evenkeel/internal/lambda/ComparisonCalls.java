@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.Decision.Other;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Constant;
 import io.evenkeel.internal.lambda.Value.Order;
+import io.evenkeel.internal.record.Primitives;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;

@@ -2,6 +2,7 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.record.Pair;
 import java.lang.invoke.MethodType;
 import java.util.List;
@@ -34,7 +35,7 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
 
     private static FieldType of(Value value) {
         return new FieldType(
-                MethodType.methodType(value.type()).wrap().returnType(),
+                Primitives.box(value.type()),
                 value instanceof Value.Struct struct && struct.type() == Pair.class
                         ? struct.parts().stream().map(FieldType::of).toList()
                         : List.of(),

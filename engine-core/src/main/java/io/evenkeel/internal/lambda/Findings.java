@@ -5,6 +5,7 @@ import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.record.Primitives;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;

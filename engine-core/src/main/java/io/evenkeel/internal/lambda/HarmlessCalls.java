@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.record.Primitives;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Unconstructed;
+import io.evenkeel.internal.record.Primitives;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Arrays;

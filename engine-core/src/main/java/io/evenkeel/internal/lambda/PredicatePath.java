@@ -12,6 +12,7 @@ import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Order;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Widened;
+import io.evenkeel.internal.record.Primitives;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

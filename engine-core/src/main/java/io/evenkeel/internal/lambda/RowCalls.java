@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;

@@ -7,6 +7,7 @@ import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Struct;
 import io.evenkeel.internal.lambda.Value.Widened;
+import io.evenkeel.internal.record.Primitives;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

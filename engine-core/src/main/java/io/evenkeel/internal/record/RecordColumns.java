@@ -3,7 +3,6 @@ package io.evenkeel.internal.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.ColumnName;
-import java.lang.invoke.MethodType;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -185,8 +184,7 @@ public final class RecordColumns {
 
     /** Returns the advice for a primitive property without a value. */
     public static String boxedTypeAdvice(Class<?> primitive) {
-        return BOXED_TYPE_ADVICE
-                + MethodType.methodType(primitive).wrap().returnType().getSimpleName() + " instead of " + primitive;
+        return BOXED_TYPE_ADVICE + Primitives.box(primitive).getSimpleName() + " instead of " + primitive;
     }
 
     /** Formats names for messages. */

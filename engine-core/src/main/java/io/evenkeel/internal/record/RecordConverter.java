@@ -5,7 +5,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
-import java.lang.invoke.MethodType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,9 +97,7 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
                     RecordColumns.of(rowClass).find(pairing.source().names()),
                     rowClass.properties().stream()
                             .map(property -> property.type().javaClass())
-                            .map(stored -> stored.isArray()
-                                    ? Void.class
-                                    : MethodType.methodType(stored).wrap().returnType())
+                            .map(stored -> stored.isArray() ? Void.class : Primitives.box(stored))
                             .toArray(Class<?>[]::new));
         } catch (IllegalArgumentException e) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "the row has " + e.getMessage(), e);
@@ -132,7 +129,7 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
         } else if (target.javaClass().isInstance(value)) {
             return value instanceof byte[] bytes ? bytes.clone() : value;
         }
-        Class<?> boxed = MethodType.methodType(target.javaClass()).wrap().returnType();
+        Class<?> boxed = Primitives.box(target.javaClass());
         return ScalarConversions.convert(value, boxed).orElseThrow(() -> mismatch(value, property));
     }
 

@@ -2,10 +2,10 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.ListWriter;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.record.ValueType;
-import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -94,8 +94,7 @@ final class ColumnNode {
     private static ValueType elementOf(ValueType list) {
         ValueType element = ((ValueType.ListOf) list).element();
         return element instanceof ValueType.Scalar scalar
-                ? new ValueType.Scalar(
-                        MethodType.methodType(scalar.javaClass()).wrap().returnType(), scalar.kind())
+                ? new ValueType.Scalar(Primitives.box(scalar.javaClass()), scalar.kind())
                 : element;
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.internal.format.text.ConditionRewrites;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.ValueOrder;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import java.io.Serializable;
@@ -53,7 +54,7 @@ public record TableRows(
                     .filter(declared -> declared != Object.class)
                     .findFirst()
                     .orElseGet(() -> classOf(schema, column.name()));
-            Class<?> boxed = java.lang.invoke.MethodType.methodType(type).wrap().returnType();
+            Class<?> boxed = Primitives.box(type);
             return checked(schema, ConditionRewrites.typed(named, times, unused -> boxed));
         };
         return new TableRows(

@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.lambda.PartsRead;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Objects;

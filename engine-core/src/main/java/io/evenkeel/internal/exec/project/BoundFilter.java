@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
 import java.util.Optional;

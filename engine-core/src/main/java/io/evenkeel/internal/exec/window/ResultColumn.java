@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import org.jspecify.annotations.Nullable;

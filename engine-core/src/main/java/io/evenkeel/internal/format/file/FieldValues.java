@@ -2,12 +2,12 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.record.Schema;
-import java.lang.invoke.MethodType;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,7 @@ public final class FieldValues {
         Schema schema = SelectedRows.schemaOf(others.form());
         if (schema == null) {
             index = others.shape().indexOf(property.fieldName());
-            declared = boxed(others.shape().components().get(index).type());
+            declared = Primitives.box(others.shape().components().get(index).type());
         } else {
             index = schema.indexOf(property.name());
             declared = schema.column(index).type().javaClass();
@@ -78,14 +78,10 @@ public final class FieldValues {
         form = others.form().parts().get(index);
         objectColumn = form instanceof RowForm.Column column && !column.type().isPrimitive() ? column : null;
         declaredType = property.type() instanceof ValueType.Scalar scalar
-                        && boxed(scalar.javaClass()) == declared
-                        && boxed(form.valueType()) == declared
+                        && Primitives.box(scalar.javaClass()) == declared
+                        && Primitives.box(form.valueType()) == declared
                 ? scalar.kind()
                 : null;
-    }
-
-    private static Class<?> boxed(Class<?> type) {
-        return MethodType.methodType(type).wrap().returnType();
     }
 
     private boolean loadWords(SelectedRows selected) {

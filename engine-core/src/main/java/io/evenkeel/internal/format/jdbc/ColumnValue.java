@@ -3,10 +3,10 @@ package io.evenkeel.internal.format.jdbc;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.text.FieldType;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TypeMapping;
-import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -35,7 +35,7 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
     private static final int MAX_PLAIN_SCALE = 1_000;
 
     ColumnValue(RecordField field, SqlColumn column, Zones zones) {
-        this(field, MethodType.methodType(field.stored().javaClass()).wrap().returnType(), column, zones);
+        this(field, Primitives.box(field.stored().javaClass()), column, zones);
     }
 
     /** Returns whether components of a class can be read at all. */

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.format.jdbc;
 
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.ScalarText;
 import io.evenkeel.internal.record.ValueType;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -70,9 +70,7 @@ record RecordField(Property property, ValueType stored) {
 
     /** Returns the class of the values that are bound, never a primitive one. */
     Class<?> type() {
-        return isForDriver()
-                ? property.mapping().valueClass()
-                : MethodType.methodType(stored.javaClass()).wrap().returnType();
+        return isForDriver() ? property.mapping().valueClass() : Primitives.box(stored.javaClass());
     }
 
     /** Returns the elements, if it is a collection or an array. */
@@ -95,8 +93,7 @@ record RecordField(Property property, ValueType stored) {
         }
         Object value = property.get(row);
         if (value instanceof List<?> list && stored instanceof ValueType.ListOf type) {
-            Class<?> element =
-                    MethodType.methodType(type.element().javaClass()).wrap().returnType();
+            Class<?> element = Primitives.box(type.element().javaClass());
             if (hasLegacyInstants()) {
                 return list.stream()
                         .map(each -> each instanceof Instant instant ? Timestamp.from(instant) : null)

@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.ValueType;

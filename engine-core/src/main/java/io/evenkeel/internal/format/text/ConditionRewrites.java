@@ -1,9 +1,9 @@
 package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.format.predicate.ConditionNode;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
-import java.lang.invoke.MethodType;
 import java.time.ZoneOffset;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -66,7 +66,7 @@ public final class ConditionRewrites {
     }
 
     static Class<?> boxed(Class<?> type) {
-        return MethodType.methodType(type).wrap().returnType();
+        return Primitives.box(type);
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.lambda;
+package io.evenkeel.internal.record;
 
 import java.lang.invoke.MethodType;
 import java.util.Set;
@@ -21,7 +21,7 @@ public final class Primitives {
     }
 
     /** Returns whether this is a widening conversion that gives the same number in one step as in several. */
-    static boolean widens(Class<?> from, Class<?> to) {
+    public static boolean widens(Class<?> from, Class<?> to) {
         boolean isInt = BELOW_INT.contains(from) || from == int.class;
         return (to == int.class && BELOW_INT.contains(from))
                 || (to == long.class && isInt)
@@ -29,7 +29,7 @@ public final class Primitives {
     }
 
     /** Returns the type as which the JVM holds a value on its stack. */
-    static Class<?> onStack(Class<?> type) {
+    public static Class<?> onStack(Class<?> type) {
         if (!type.isPrimitive()) {
             return Object.class;
         }
