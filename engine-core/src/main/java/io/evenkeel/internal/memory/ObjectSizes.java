@@ -39,8 +39,8 @@ public final class ObjectSizes {
     private static final long STRING_BYTES = 24;
     private static final long NODE_BYTES = 32;
 
-    /** Exceeds any heap, and leaves room for callers to add sizes. */
-    private static final double MAX_BYTES = 0x1p44;
+    /** Large collections that are nested more deeply usually share their elements, which samples would count many times. */
+    private static final int MAX_SAMPLE_DEPTH = 2;
 
     private final ClassValue<ClassShell> shells = new ClassValue<>() {
         @Override
@@ -57,7 +57,7 @@ public final class ObjectSizes {
     /** Returns the deep size of an object. */
     public long of(@Nullable Object root) {
         long flat = flat(root);
-        return flat >= 0 ? flat : new Walk().size(root);
+        return flat >= 0 ? flat : new Walk(true).size(root);
     }
 
     /** Returns the size of an object that needs no traversal; -1 for others. */
@@ -87,8 +87,17 @@ public final class ObjectSizes {
         return false;
     }
 
-    /** An object to visit, which represents {@code weight} objects if it was reached through a sample. */
-    private record Pending(Object value, double weight) {}
+    /** How many objects one represents that was reached through {@code depth} sampled collections. */
+    private record Sample(double weight, int depth) {
+
+        static final Sample EXACT = new Sample(1, 0);
+
+        Sample oneOf(int elements) {
+            return new Sample(weight * elements, depth + 1);
+        }
+    }
+
+    private record Pending(Object value, Sample sample) {}
 
     /** One breadth-first traversal of an object graph. Confined to a thread. */
     private final class Walk {
@@ -96,61 +105,71 @@ public final class ObjectSizes {
         private final IdentityHashMap<Object, Boolean> seen = new IdentityHashMap<>();
         private final Deque<Pending> toVisit = new ArrayDeque<>();
 
-        long size(@Nullable Object root) {
-            later(root, 1);
-            double bytes = 0;
-            for (Pending next = toVisit.poll(); next != null; next = toVisit.poll()) {
-                bytes += next.weight() * visit(next.value(), next.weight());
-            }
-            return Math.round(Math.min(bytes, MAX_BYTES));
+        private final boolean samples;
+
+        Walk(boolean samples) {
+            this.samples = samples;
         }
 
-        private void later(@Nullable Object value, double weight) {
+        long size(@Nullable Object root) {
+            later(root, Sample.EXACT);
+            double bytes = 0;
+            for (Pending next = toVisit.poll(); next != null; next = toVisit.poll()) {
+                if (next.sample().depth() > MAX_SAMPLE_DEPTH) {
+                    return new Walk(false).size(root);
+                }
+                bytes += next.sample().weight() * visit(next.value(), next.sample());
+            }
+            return Math.round(bytes);
+        }
+
+        private void later(@Nullable Object value, Sample sample) {
             if (value == null || value instanceof Enum<?> || value instanceof Class<?>) {
                 return;
             }
             if (seen.put(value, Boolean.TRUE) == null) {
-                toVisit.add(new Pending(value, weight));
+                toVisit.add(new Pending(value, sample));
             }
         }
 
         /** Returns the size of an object without those that it references, which are queued. */
-        private long visit(Object value, double weight) {
+        private long visit(Object value, Sample sample) {
             long flat = flat(value);
             if (flat >= 0) {
                 return flat;
             } else if (value.getClass().isArray()) {
                 if (value instanceof Object[] elements) {
-                    visitAll(Arrays.asList(elements), weight);
+                    visitAll(Arrays.asList(elements), sample);
                 }
                 return ClassShell.array(Array.getLength(value), value.getClass().getComponentType());
             } else if (value instanceof Collection<?> collection && isOfJdk(value)) {
-                return 48 + visitAll(collection, weight) * perElement(collection);
+                return 48 + visitAll(collection, sample) * perElement(collection);
             } else if (value instanceof Map<?, ?> map && isOfJdk(value)) {
-                visitAll(map.keySet(), weight);
-                return 64 + visitAll(map.values(), weight) * (perEntry(map) + 5);
+                visitAll(map.keySet(), sample);
+                return 64 + visitAll(map.values(), sample) * (perEntry(map) + 5);
             } else if (value instanceof Optional<?> optional) {
-                later(optional.orElse(null), weight);
+                later(optional.orElse(null), sample);
                 return 16;
             } else if (value instanceof BigInteger number) {
                 return 40 + ClassShell.array(number.bitLength() / 32 + 1, int.class);
             } else if (value instanceof BigDecimal number) {
                 return 40 + (number.precision() > 18 ? 40 + ClassShell.array(number.precision() / 9, int.class) : 0);
             }
-            return visitFields(value, weight);
+            return visitFields(value, sample);
         }
 
         /** Queues the elements, or a sample if there are many, and returns their number. */
-        private int visitAll(Collection<?> collection, double weight) {
+        private int visitAll(Collection<?> collection, Sample sample) {
             int count = 0;
             try {
                 count = collection.size();
-                int step = count <= SAMPLED_FROM ? 1 : (count / SAMPLES) | 1; // odd, for elements of alternating sizes
+                // The step is odd, for elements of alternating sizes.
+                int step = samples && count > SAMPLED_FROM ? (count / SAMPLES) | 1 : 1;
                 Iterator<?> elements = collection.iterator();
                 for (int i = 0; i < count && elements.hasNext(); i++) {
                     Object element = elements.next();
                     if (i % step == 0) {
-                        later(element, weight * Math.min(step, count - i));
+                        later(element, step == 1 ? sample : sample.oneOf(Math.min(step, count - i)));
                     }
                 }
             } catch (RuntimeException changedMeanwhile) {
@@ -160,11 +179,11 @@ public final class ObjectSizes {
             return count;
         }
 
-        private long visitFields(Object value, double weight) {
+        private long visitFields(Object value, Sample sample) {
             ClassShell shell = shells.get(value.getClass());
             for (Field field : shell.references()) {
                 try {
-                    later(field.get(value), weight);
+                    later(field.get(value), sample);
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException(field + " was made accessible", e);
                 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,5 +59,19 @@ class ObjectGraphsTest {
         }
         long children = 10_000 * (4 + sizes.of(new Node(null, new ArrayList<>())));
         assertThat(sizes.of(parent)).isBetween(children, children + 100);
+    }
+
+    @Test
+    void countsEachNodeOfADenseGraphOnce() {
+        List<Node> ring = Stream.generate(() -> new Node(null, new ArrayList<>()))
+                .limit(2_000)
+                .toList();
+        long unlinked = sizes.of(ring.get(0));
+        for (int i = 0; i < ring.size(); i++) {
+            for (int distance = 1; distance <= 500; distance++) {
+                ring.get(i).children().add(ring.get((i + distance) % ring.size()));
+            }
+        }
+        assertThat(sizes.of(ring.get(0))).isEqualTo(ring.size() * (unlinked + 4 * 500));
     }
 }
