@@ -111,7 +111,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
                 isGlobal);
     }
 
-    /** Aggregates by some fields. A placeholder takes the place of each distinct count. */
+    /** Aggregates by some fields, with a placeholder for each distinct count. */
     private PlanNode byFields(PlanNode rows, List<SerializableFunction<?, ?>> fields, List<Part> parts) {
         List<Part> others = parts.stream()
                 .map(part -> isDistinct(part) ? Distinct.PLACEHOLDER : part)

@@ -173,8 +173,7 @@ public final class ObjectSizes {
                     }
                 }
             } catch (RuntimeException changedMeanwhile) {
-                // Detection is best effort, so a race may also throw something other than
-                // ConcurrentModificationException.
+                // A race does not always end in a ConcurrentModificationException.
             }
             return count;
         }

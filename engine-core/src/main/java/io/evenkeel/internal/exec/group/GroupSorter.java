@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts the values of each group of a {@link GroupBatch} by a pure function.  Confined to the task's thread. */
+/** Sorts the values of each group of a {@link GroupBatch} by a pure function. Confined to the task's thread. */
 public final class GroupSorter {
     private final FieldEvaluator field;
     private final SegmentSort segments;

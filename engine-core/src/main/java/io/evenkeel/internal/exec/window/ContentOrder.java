@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders values by the hash of their content. This gives peers a reproducible order if they arrive in an
+ * Orders the values of pairs by the hash of their content. This gives peers a reproducible order if they arrive in an
  * arbitrary one. Confined to the task's thread.
  */
 final class ContentOrder {

@@ -84,7 +84,7 @@ public final class WindowRecords implements Records<Object> {
         return new WindowRecords(inputs, spec, null);
     }
 
-    /** Reads and closes the pairs of the first input, and returns their groups . */
+    /** Reads and closes the pairs of the first input, and returns their groups. */
     static KeyGroups group(ReduceInputs inputs, WindowSpec spec, BatchSource pairs) throws Exception {
         ContentOrder content = ContentOrder.ofPeers(spec, inputs);
         // Which rows a limit drops depends on memory, so the checksum comes first.

@@ -60,13 +60,10 @@ public final class ConditionRewrites {
         return typed(condition, times, column -> {
             OptionalInt index = components.apply(column);
             return index.isPresent()
-                    ? boxed(record.properties().get(index.getAsInt()).type().javaClass())
+                    ? Primitives.box(
+                            record.properties().get(index.getAsInt()).type().javaClass())
                     : Object.class;
         });
-    }
-
-    static Class<?> boxed(Class<?> type) {
-        return Primitives.box(type);
     }
 
     /**

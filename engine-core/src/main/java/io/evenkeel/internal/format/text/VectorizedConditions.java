@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.scan.BatchPredicate;
 import io.evenkeel.internal.format.scan.ScanLayout;
+import io.evenkeel.internal.record.Primitives;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ public final class VectorizedConditions {
     }
 
     private static Class<?> typeOf(ScanLayout column) {
-        return ConditionRewrites.boxed(column.valueType());
+        return Primitives.box(column.valueType());
     }
 
     /** Negations move to the leaves, where the unknown outcome of a comparison with null counts as false. */
