@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class DictionaryKeyTable extends GroupByHash {
 
     static final int RECENT_SLOTS = 1 << 12;
+    private static final double MAX_MISS_RATE = 0.5;
 
     /** An upper bound for the index slots, the offset and the hash of one entry, relative to a power of two. */
     private static final int GROUP_BYTES = 48;
@@ -95,7 +96,7 @@ final class DictionaryKeyTable extends GroupByHash {
         if (!(key instanceof String text) || size() == 0) {
             return encodeAndAdd(key);
         }
-        RecentStrings known = recent == null ? new RecentStrings(RECENT_SLOTS) : recent;
+        RecentStrings known = recent == null ? new RecentStrings(RECENT_SLOTS, MAX_MISS_RATE) : recent;
         recent = known;
         if (!known.takes(text)) {
             return encodeAndAdd(key);

@@ -154,6 +154,7 @@ public abstract class ColumnWriter {
     private static final class OfStrings extends OfEncoded {
 
         private static final int RECENT_SLOTS = 1 << 8;
+        private static final double MAX_MISS_RATE = 0.125;
 
         /** Null until a batch has had more rows than it has slots. */
         private @Nullable RecentStrings recent;
@@ -186,7 +187,7 @@ public abstract class ColumnWriter {
             if (recent != null) {
                 recent.clear();
             } else if (dictionary.size() > RECENT_SLOTS) {
-                recent = new RecentStrings(RECENT_SLOTS);
+                recent = new RecentStrings(RECENT_SLOTS, MAX_MISS_RATE);
             }
             super.reset();
         }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A two-way associative cache of the ids of short strings that arrive as objects. A hit saves encoding and hashing the bytes, and
- * strings from a dictionary or a lookup table hit by identity. It pauses while most lookups miss. Confined to one thread.
+ * strings from a dictionary or a lookup table hit by identity. It pauses while too many lookups miss. Confined to one thread.
  */
 public final class RecentStrings {
 
@@ -18,12 +18,17 @@ public final class RecentStrings {
 
     private final @Nullable String[] strings;
     private final int[] ids;
+    private final int maxMisses;
     private int lookups;
     private int misses;
     private int pause;
 
-    /** @param slots a power of two */
-    public RecentStrings(int slots) {
+    /**
+     * @param slots a power of two
+     * @param maxMissRate the share of misses above which it costs more than it saves
+     */
+    public RecentStrings(int slots, double maxMissRate) {
+        this.maxMisses = (int) (maxMissRate * WINDOW);
         this.strings = new String[slots];
         this.ids = new int[slots];
     }
@@ -52,7 +57,7 @@ public final class RecentStrings {
         }
         misses += isKnown ? 0 : 1;
         if (++lookups == WINDOW) {
-            pause = misses > WINDOW / 2 ? 32 * WINDOW : 0;
+            pause = misses > maxMisses ? 32 * WINDOW : 0;
             lookups = 0;
             misses = 0;
         }
