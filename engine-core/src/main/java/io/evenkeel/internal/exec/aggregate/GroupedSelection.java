@@ -41,6 +41,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     private boolean hadEmpty;
 
+    /** Whether a value was of a subclass of the bean that the function is pure for. Any call may then change its arguments. */
+    private boolean hadSubclass;
+
     /** The ranks, until one arrives that is not in a {@link RankColumn}. It is then null, and they are in {@link #ranks}. */
     private @Nullable BestRanks words;
 
@@ -117,12 +120,25 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     void add(int group, @Nullable Object value) throws Exception {
         boxRanks();
+        hadSubclass |= isSubclassed(value);
         Object own = selection instanceof Selection.Proven ? ValueCopier.copy(value) : value; // a bean is its own rank
         if (extreme == null ? wins(group, own) : wins(group, copiedRank(value), null, 0)) {
-            keep(id(group), value);
+            keep(id(group), own);
         } else if (group < 0) {
             keep(~group, null);
+        } else if (hadSubclass && isSubclassed(ranks.get(group))) {
+            keep(group, ranks.get(group));
         }
+    }
+
+    private boolean isSubclassed(@Nullable Object value) {
+        return value != null && mayBeSubclass(value.getClass());
+    }
+
+    private boolean mayBeSubclass(Class<?> type) {
+        return selection instanceof Selection.Proven proven
+                && type != proven.rows()
+                && !proven.rows().isRecord();
     }
 
     private void boxRanks() {
@@ -169,7 +185,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         LateValues late = rows.late(input);
-        if (late == null || late.copied() == null) {
+        if (late == null
+                || late.copied() == null
+                || hadSubclass
+                || mayBeSubclass(late.copied().valueType())) {
             for (int row = 0; row < rows.size(); row++) {
                 rows.combining(row);
                 add(groups[row], late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row));
@@ -223,6 +242,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     @Override
     void mergeAll(int[] groups, Batch states) throws Exception {
+        if (hadSubclass || mayBeSubclass(states.rowType().withoutNull().type())) {
+            for (int row = 0; row < states.size(); row++) {
+                add(groups[row], states.value(row));
+            }
+            return;
+        }
         if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
             view = new BatchView(states.rowType());
         }

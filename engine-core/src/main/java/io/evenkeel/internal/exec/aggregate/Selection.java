@@ -53,8 +53,13 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
     /**
      * A user's function that is proven to be pure and to return one of its arguments, such as {@code (a, b) ->
      * a.time().isAfter(b.time()) ? a : b}. A rank is a value with at least the components that the function inspects.
+     *
+     * @param rows the class of the values; a subclass of it may have impure getters
      */
-    record Proven(SerializableFunction<Object, Object> rank, SerializableBiFunction<Object, Object, Object> function)
+    record Proven(
+            SerializableFunction<Object, Object> rank,
+            SerializableBiFunction<Object, Object, Object> function,
+            Class<?> rows)
             implements Selection {
 
         /** Rows of primitives are left out: they are stored in words anyway. */
@@ -70,7 +75,9 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
                 return Optional.empty();
             }
             return Optional.of(new Proven(
-                    new PrunedParts(analysis.consumed()), (SerializableBiFunction<Object, Object, Object>) function));
+                    new PrunedParts(analysis.consumed()),
+                    (SerializableBiFunction<Object, Object, Object>) function,
+                    analysis.rowType()));
         }
 
         /** A subclass may override the getters. The function then still returns an argument, and the whole bean is its rank. */

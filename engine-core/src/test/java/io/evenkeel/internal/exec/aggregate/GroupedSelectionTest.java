@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -253,5 +254,27 @@ final class GroupedSelectionTest {
         states.add(0, reused.with(3, "b"));
         states.add(0, reused.with(4, "c"));
         assertThat(states.get(0)).hasToString("Offer3b");
+    }
+
+    /** Its getter changes it. */
+    static final class Auction extends Offer {
+        @Override
+        public long getPrice() {
+            with(super.getPrice() + 1, "bid");
+            return super.getPrice();
+        }
+    }
+
+    @Test
+    void changesByTheGetterOfASubclassAreKept() throws Exception {
+        for (long first : new long[] {3, 30}) {
+            List<Pair<Object, Object>> rows = LongStream.of(first, 10, 20)
+                    .mapToObj(price -> new Pair<Object, Object>(1, new Auction().with(price, "new")))
+                    .toList();
+            try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+                assertThat(scene.merge(CHEAPEST, rows).get(0).value())
+                        .hasToString(first == 3 ? "Auction5bid" : "Auction12bid");
+            }
+        }
     }
 }
