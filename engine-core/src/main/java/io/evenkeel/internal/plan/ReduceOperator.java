@@ -224,8 +224,8 @@ public sealed interface ReduceOperator extends Serializable {
     /**
      * Sorts the values by key, with a {@link KeyOrder} or a user's serializable comparator.
      *
-     * @param isInParts whether a reducer's rows may be read in separately sorted parts: equal keys must be adjacent,
-     *     but may form any number of runs
+     * @param isInParts whether equal keys only have to be adjacent, in any order. A reducer's rows may then be read in
+     *     parts
      */
     record Sort(boolean isInParts, Comparator<Object> order, boolean isPartial) implements ReduceOperator {
 
@@ -251,7 +251,9 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public String describe() {
-            if (!(order instanceof KeyOrder)) {
+            if (isInParts) {
+                return "cluster by key";
+            } else if (!(order instanceof KeyOrder)) {
                 return "sort by a comparator";
             }
             return order.equals(KeyOrder.ASCENDING) ? "sort" : "sort " + order;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.internal.exec.aggregate.AggregatedRows;
 import io.evenkeel.internal.exec.exchange.HashesOfKeys;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.ClusterByKey;
 import io.evenkeel.internal.exec.group.GroupRecords;
 import io.evenkeel.internal.exec.join.HashJoin;
 import io.evenkeel.internal.exec.project.BatchReader;
@@ -43,7 +44,9 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> sort(ReduceOperator.Sort operator) throws Exception {
-        return SortByKey.open(inputs, operator.order());
+        return operator.isInParts()
+                ? new BatchReader(new ClusterByKey(inputs))
+                : SortByKey.open(inputs, operator.order());
     }
 
     @Override

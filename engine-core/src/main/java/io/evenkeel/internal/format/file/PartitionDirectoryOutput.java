@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a partition's rows, which are sorted by partition directory, to one file per directory. The files are
+ * Writes a partition's rows, which are clustered by partition directory, to one file per directory. The files are
  * published together. Immutable.
  *
  * @param place the directory that a row belongs to
