@@ -6,7 +6,6 @@ import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
-import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.plan.CallSite;
@@ -100,15 +99,17 @@ final class Distinct {
             SerializableFunction<Object, Object> key = inputs.sqlKeys().get();
             return joinedBySqlKeys(session, bySqlKeys(session, node, key, site), other, key, JoinType.SEMI, site);
         }
-        PlanNode groups = Reductions.plan(
-                session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));
-        PlanNode both = new PipeNode(
-                session.newNode(),
+        PlanNode common = Reductions.plan(
+                session,
                 site,
-                groups,
-                new FilterOperator<>(new Projections.InBoth()),
-                Determinism.DETERMINATE);
-        return rows(session, site, both);
+                new ReduceOperator.Join(JoinType.INTERSECT),
+                List.of(side(node, true), side(other, true)));
+        // Each map task may have sent a copy of a row. The copies are in one partition, so this does not shuffle again.
+        Side copies = side(common, Projections.untyped(new Projections.PairKey<>()), true);
+        return rows(
+                session,
+                site,
+                Reductions.plan(session, site, new ReduceOperator.Aggregate(ONE_PER_KEY), List.of(copies)));
     }
 
     /** Returns the rows of {@code node}, unchanged, that a join by their SQL keys selects. */

@@ -83,7 +83,7 @@ public final class SkewBars {
             }
         }
         for (JoinType type : JoinType.values()) {
-            if (type != JoinType.INNER) {
+            if (type != JoinType.INNER && type != JoinType.INTERSECT) {
                 table.beginGroup();
                 ofType(type, "even", SkewedKeys.hot(1, 0));
                 ofType(type, "one key 40 %", SkewedKeys.hot(1, 0.4));
@@ -141,6 +141,7 @@ public final class SkewBars {
             case SEMI -> left.withSkew(skew).semiJoin(right);
             case ANTI -> left.withSkew(skew).antiJoin(right);
             case SUBTRACT -> left.withSkew(skew).subtractByKey(right);
+            case INTERSECT -> throw new IllegalArgumentException("keyed datasets have no such join");
         };
     }
 

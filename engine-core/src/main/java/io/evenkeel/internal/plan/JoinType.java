@@ -15,7 +15,9 @@ public enum JoinType {
     /** The left rows without a match. */
     ANTI("anti join"),
     /** The left rows whose key the right side does not have, where null is a key like any other. */
-    SUBTRACT("subtraction");
+    SUBTRACT("subtraction"),
+    /** The left rows whose key the right side has, where null is a key like any other. */
+    INTERSECT("intersection");
 
     private final String description;
 
@@ -32,7 +34,7 @@ public enum JoinType {
     public boolean emitsPairs() {
         return switch (this) {
             case INNER, LEFT_OUTER, RIGHT_OUTER, FULL_OUTER -> true;
-            case SEMI, ANTI, SUBTRACT -> false;
+            case SEMI, ANTI, SUBTRACT, INTERSECT -> false;
         };
     }
 
@@ -40,7 +42,7 @@ public enum JoinType {
     public boolean keepsLeft() {
         return switch (this) {
             case LEFT_OUTER, FULL_OUTER, ANTI, SUBTRACT -> true;
-            case INNER, RIGHT_OUTER, SEMI -> false;
+            case INNER, RIGHT_OUTER, SEMI, INTERSECT -> false;
         };
     }
 
@@ -48,12 +50,12 @@ public enum JoinType {
     public boolean keepsRight() {
         return switch (this) {
             case RIGHT_OUTER, FULL_OUTER -> true;
-            case INNER, LEFT_OUTER, SEMI, ANTI, SUBTRACT -> false;
+            case INNER, LEFT_OUTER, SEMI, ANTI, SUBTRACT, INTERSECT -> false;
         };
     }
 
     /** Returns whether null keys match null keys. */
     public boolean matchesNull() {
-        return this == SUBTRACT;
+        return this == SUBTRACT || this == INTERSECT;
     }
 }

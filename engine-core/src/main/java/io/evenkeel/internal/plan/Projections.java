@@ -11,7 +11,6 @@ import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.FunctionUse;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -161,16 +160,6 @@ public final class Projections {
                     }
                 };
             };
-        }
-    }
-
-    /** Tests whether a group has values on both sides. */
-    public record InBoth() implements SerializablePredicate<Object> {
-        @Override
-        public boolean test(Object row) {
-            Groups.OfTwo<?, ?> groups = (Groups.OfTwo<?, ?>) ((Pair<?, ?>) row).value();
-            return groups.first().iterator().hasNext()
-                    && groups.second().iterator().hasNext();
         }
     }
 

@@ -348,11 +348,11 @@ public final class NaiveRunner implements PlanRunner, PlanRunnerFactory {
         }
         JoinType type = ((ReduceOperator.Join) operator).type();
         List<@Nullable Object> second = group.sides().get(1);
-        boolean comparable = group.key() != null || type == JoinType.SUBTRACT;
+        boolean comparable = group.key() != null || type == JoinType.SUBTRACT || type == JoinType.INTERSECT;
         boolean matches = comparable && !first.isEmpty() && !second.isEmpty();
         List<@Nullable Object> rows = new ArrayList<>();
         switch (type) {
-            case SEMI -> add(rows, group.key(), matches ? first : List.of());
+            case SEMI, INTERSECT -> add(rows, group.key(), matches ? first : List.of());
             case ANTI, SUBTRACT -> add(rows, group.key(), matches ? List.of() : first);
             case INNER, LEFT_OUTER, RIGHT_OUTER, FULL_OUTER -> {
                 if (matches) {

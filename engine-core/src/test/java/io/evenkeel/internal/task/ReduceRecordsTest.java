@@ -337,7 +337,7 @@ class ReduceRecordsTest {
         }
 
         private boolean matches(Pair<Integer, String> row, List<Pair<Integer, String>> others) {
-            return (row.key() != null || type() == JoinType.SUBTRACT)
+            return (row.key() != null || type().matchesNull())
                     && others.stream().anyMatch(other -> Objects.equals(other.key(), row.key()));
         }
 
@@ -348,7 +348,7 @@ class ReduceRecordsTest {
             for (Pair<Integer, String> row : left()) {
                 boolean matched = matches(row, right());
                 switch (type()) {
-                    case SEMI -> rows.addAll(matched ? List.of(row) : List.of());
+                    case SEMI, INTERSECT -> rows.addAll(matched ? List.of(row) : List.of());
                     case ANTI, SUBTRACT -> rows.addAll(matched ? List.of() : List.of(row));
                     case INNER, RIGHT_OUTER, LEFT_OUTER, FULL_OUTER -> {
                         if (matched) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Compares broadcast joins and runtime filters with a nested loop, on single rows and on columns. */
 @SuppressWarnings("NullAway") // keys may be null
 final class StreamingProbeTest {
-    private static final List<JoinType> TYPES =
-            List.of(JoinType.INNER, JoinType.LEFT_OUTER, JoinType.SEMI, JoinType.ANTI, JoinType.SUBTRACT);
+    private static final List<JoinType> TYPES = List.of(
+            JoinType.INNER, JoinType.LEFT_OUTER, JoinType.SEMI, JoinType.ANTI, JoinType.SUBTRACT, JoinType.INTERSECT);
 
     private final CodecRegistry codecs = new RecordedTask(0, 0).codecs();
     private final AtomicInteger batches = new AtomicInteger();

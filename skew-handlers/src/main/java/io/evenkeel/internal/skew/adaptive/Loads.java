@@ -111,7 +111,7 @@ final class Loads {
         long left = volumes.get(0).records()[reducer];
         long right = volumes.get(1).records()[reducer];
         return switch (join.type()) {
-            case LEFT_OUTER, SEMI, ANTI, SUBTRACT -> left;
+            case LEFT_OUTER, SEMI, ANTI, SUBTRACT, INTERSECT -> left;
             case RIGHT_OUTER -> right;
             case INNER, FULL_OUTER -> Math.max(left, right);
         };

@@ -126,6 +126,7 @@ public record SkewedPlan(KeyedDataset<Object, Long> dataset, List<Pair<Object, L
             case FULL_OUTER -> dataset.fullOuterJoin(right.dataset).mapValues(merge);
             case SEMI -> dataset.semiJoin(right.dataset);
             case ANTI, SUBTRACT -> dataset.antiJoin(right.dataset);
+            case INTERSECT -> throw new IllegalArgumentException("keyed datasets have no such join");
         };
         return new SkewedPlan(result, joined, "(" + steps + ") " + type.describe() + " (" + right.steps + ")");
     }

@@ -12,6 +12,7 @@ import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3600)
 final class AdaptiveOracleTest {
 
-    private static final JoinType[] TYPES = JoinType.values();
+    private static final JoinType[] TYPES =
+            EnumSet.complementOf(EnumSet.of(JoinType.INTERSECT)).toArray(JoinType[]::new);
     private static final String[] RULES = {"split", "grid", "broadcast", "coalesce", "sort", "two-stage", "by-key"};
 
     @TempDir(factory = MemoryDirectory.class)

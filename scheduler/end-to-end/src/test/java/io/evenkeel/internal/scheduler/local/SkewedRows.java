@@ -69,6 +69,7 @@ record SkewedRows(List<Pair<@Nullable String, Integer>> rows) {
             case SEMI -> left.semiJoin(right).map(SkewedRows::text);
             case ANTI -> left.antiJoin(right).map(SkewedRows::text);
             case SUBTRACT -> left.subtractByKey(right).map(SkewedRows::text);
+            case INTERSECT -> throw new IllegalArgumentException("keyed datasets have no such join");
         };
     }
 

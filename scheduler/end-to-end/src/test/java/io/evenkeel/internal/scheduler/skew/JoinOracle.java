@@ -45,6 +45,7 @@ final class JoinOracle {
             case SEMI -> left.withSkew(skew).semiJoin(right);
             case ANTI -> left.withSkew(skew).antiJoin(right);
             case SUBTRACT -> left.withSkew(skew).subtractByKey(right);
+            case INTERSECT -> throw new IllegalArgumentException("keyed datasets have no such join");
         };
     }
 

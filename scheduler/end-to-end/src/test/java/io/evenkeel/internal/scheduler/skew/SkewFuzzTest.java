@@ -18,6 +18,7 @@ import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ final class SkewFuzzTest {
     private static final int SHORT = 200;
     private static final int LONG = 80_000;
     private static final int DEATH_EVERY = 25;
-    private static final List<JoinType> TYPES = List.of(JoinType.values());
+    private static final List<JoinType> TYPES = List.copyOf(EnumSet.complementOf(EnumSet.of(JoinType.INTERSECT)));
 
     @TempDir(factory = MemoryDirectory.class)
     private Path directory;

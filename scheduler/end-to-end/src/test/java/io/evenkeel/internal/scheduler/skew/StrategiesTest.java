@@ -21,6 +21,7 @@ import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ final class StrategiesTest {
 
     @Test
     void eachStrategyGivesTheJoinOrIsRefusedForEachTypeAndSide() {
-        assertThat(LEGAL.keySet()).containsExactlyInAnyOrder(JoinType.values());
+        assertThat(LEGAL.keySet()).isEqualTo(EnumSet.complementOf(EnumSet.of(JoinType.INTERSECT)));
         LEGAL.forEach((type, legal) -> {
             boolean right = legal.get(0);
             boolean left = legal.get(1);
