@@ -68,8 +68,8 @@ final class Sorts {
             gathered = top(session, site, reduce.exchanges().get(0), sort.order(), (int) count);
         } else {
             PlanNode firsts = rows.pipeInOrder(site, new LimitOperator<>(count, false));
-            SerializableFunction<Object, Object> noKey = new Projections.NoKey<>();
-            Side side = new Side(firsts, noKey, SameValue.function(), Optional.empty());
+            SerializableFunction<Object, Object> oneKey = new Projections.Constant<>(0).untyped();
+            Side side = new Side(firsts, oneKey, SameValue.function(), Optional.empty());
             gathered = Reductions.plan(
                     session, site, new ReduceOperator.Rows(), List.of(side), new Partitioning.Hash(1, true));
         }

@@ -5,12 +5,14 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +111,8 @@ public final class KeyReservoir {
     private final class Columns implements ColumnSink {
 
         private boolean areColumns;
+        private @Nullable ColumnRows planned;
+        private @Nullable RowFilter filter;
 
         @Override
         public @Nullable BitSet componentsRead(ComponentReads reads) {
@@ -124,6 +128,17 @@ public final class KeyReservoir {
         @Override
         public int acceptAll(ColumnRows columns) throws Exception {
             if (columns.steps().stream().anyMatch(step -> step.condition() != null)) {
+                if (!columns.isLike(planned)) {
+                    planned = columns;
+                    filter = columns.isMapped() ? null : RowFilter.of(columns).orElse(null);
+                }
+                if (filter != null) {
+                    areColumns = true;
+                    filter.forEach(
+                            columns,
+                            (positions, count) -> sample(columns, count, row -> positions[row] - columns.place(0)));
+                    return columns.size();
+                }
                 boolean were = areColumns;
                 areColumns = true;
                 int taken = columns.push(this);
@@ -131,22 +146,27 @@ public final class KeyReservoir {
                 return taken;
             }
             areColumns = true;
+            sample(columns, columns.size(), row -> row);
+            return columns.size();
+        }
+
+        /** Samples the rows of a batch that have passed its filters. */
+        private void sample(ColumnRows columns, int count, IntUnaryOperator indexes) throws Exception {
             int at = 0;
-            while (at < columns.size()) {
-                int next = observer != null ? 0 : (int) Math.min(passed, columns.size() - at);
+            while (at < count) {
+                int next = observer != null ? 0 : (int) Math.min(passed, count - at);
                 passed -= next;
                 rows += next;
                 at += next;
-                if (at < columns.size()) {
-                    takeAt(columns, at++);
+                if (at < count) {
+                    takeAt(columns, indexes.applyAsInt(at++));
                 }
             }
-            return at;
         }
 
         private void takeAt(ColumnRows columns, int at) throws Exception {
             try {
-                offer(columns.mapped(at));
+                offer(columns.isMapped() ? columns.mapped(at) : columns.row(at));
             } catch (Exception e) {
                 throw columns.failed(at, e);
             }
