@@ -10,11 +10,13 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.ObservedType;
+import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.RowProducer;
 import io.evenkeel.internal.record.RowText;
 import io.evenkeel.internal.record.ScalarType;
@@ -71,8 +73,10 @@ final class Pivot {
         Survey all = new Survey(findsValues);
         if (findsValues || !all.addDeclared(key, column, aggregator.finish())) {
             cells = RowConversions.readTwice(cells, site);
-            cells.mapPartitions(part -> new Survey(findsValues).examples(part))
-                    .collect()
+            cells.answersOf(
+                            site,
+                            PartitionAction.ofAnyPartitions(
+                                    (part, task) -> new Survey(findsValues).examples(new PulledRows<>(part))))
                     .forEach(all::add);
         }
         if (all.values.size() > MAX_VALUES) {
@@ -169,7 +173,7 @@ final class Pivot {
         }
 
         /** Returns the few cells that show as much as all of them. */
-        Iterator<Cell> examples(Iterator<Pair<Object, Pair<Object, Object>>> cells) {
+        List<Cell> examples(Iterator<Pair<Object, Pair<Object, Object>>> cells) {
             List<Cell> examples = new ArrayList<>();
             while (cells.hasNext() && values.size() <= MAX_VALUES) {
                 Cell cell = Cell.of(cells.next());
@@ -183,7 +187,7 @@ final class Pivot {
                     examples.add(cell);
                 }
             }
-            return examples.iterator();
+            return examples;
         }
 
         /** Returns whether a cell has single values, or rows of such, of the same classes as the last one that was examined. */
