@@ -76,12 +76,19 @@ final class AddRuntimeFilter extends OptionalRule {
         return estimate.fileBytes().orElse(0) * estimate.keyFraction();
     }
 
+    /** A semi join is a filter itself, so few keys are a sign that it drops many rows. */
+    private boolean isMuchSmaller(ReduceNode join, int side) {
+        return estimate(join, side).fileBytes().isPresent()
+                && 2 * filteredBytes(join, side) < filteredBytes(join, 1 - side);
+    }
+
     /** The keys must be the same when they are recomputed, and the join must drop unmatched rows of the other side. */
     private boolean canSupplyKeys(ReduceNode join, JoinType type, int side) {
         boolean keepsOtherSide = side == 0 ? type.keepsRight() : type.keepsLeft();
         return !keepsOtherSide
                 && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
-                && estimate(join, side).keyFraction() < 1
+                && (estimate(join, side).keyFraction() < 1
+                        || (type == JoinType.SEMI && side == 1 && isMuchSmaller(join, side)))
                 && estimate(join, 1 - side).fileBytes().isPresent();
     }
 
