@@ -24,9 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -345,5 +348,49 @@ final class ColumnarOperatorsTest {
                         .mapPartitions(pulled -> pulled)
                         .collect(),
                 expected);
+    }
+
+    record Amount(int user, BigDecimal total) {}
+
+    @Test
+    void computedDecimalsAreSummedWhateverTheirScaleAndSize() throws Exception {
+        List<SerializableFunction<Visit, BigDecimal>> amounts = List.of(
+                visit -> visit.score() == null
+                        ? BigDecimal.valueOf(-1, 2)
+                        : BigDecimal.valueOf(visit.id() * visit.score(), 2),
+                visit -> BigDecimal.valueOf(visit.id(), (int) (visit.id() / 5_000)),
+                visit -> BigDecimal.valueOf(visit.id()).movePointRight(12),
+                visit -> BigDecimal.valueOf(visit.id()).movePointRight(14));
+        for (SerializableFunction<Visit, BigDecimal> amount : amounts) {
+            Map<Integer, BigDecimal> totals = new HashMap<>();
+            for (Visit visit : ALL) {
+                totals.merge(visit.user(), amount.apply(visit), BigDecimal::add);
+            }
+            List<Amount> expected = totals.entrySet().stream()
+                    .map(total -> new Amount(total.getKey(), total.getValue()))
+                    .toList();
+
+            assertSameRows(
+                    visits.keyBy(Visit::user)
+                            .mapValues(amount)
+                            .reduceByKey(BigDecimal::add)
+                            .map(total -> new Amount(total.key(), total.value()))
+                            .collect(),
+                    expected);
+            assertSameRows(
+                    visits.aggregateBy(
+                                    FieldAggregators.key(Visit::user), FieldAggregators.sumDecimal(amount), Amount::new)
+                            .collect(),
+                    expected);
+        }
+    }
+
+    @Test
+    void anIntersectionIsAJoinInWhichNullMatches() {
+        Dataset<String> pages = visits.repartition(3).map(Visit::page);
+        Dataset<String> common = pages.intersection(session.of(Arrays.asList(null, "é1", "é1", "none")));
+
+        assertThat(common.collect()).containsExactlyInAnyOrder(null, "é1");
+        assertThat(common.explain()).contains("in place").doesNotContain("cogroup");
     }
 }

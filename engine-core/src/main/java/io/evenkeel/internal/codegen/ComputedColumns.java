@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * its results are columnar too. Immutable.
  *
  * @param rows creates the results from the old and new columns
+ * @param firstColumn the number of the first new column
  * @param types the types of the new columns
  * @param used the old columns that determine the new ones; must not be modified
  * @param placeholders stand for the strings that the function only passes on
  */
 public record ComputedColumns(
-        RecordLoops rows, List<Class<?>> types, BitSet used, Placeholders placeholders, Loops loops) {
+        RecordLoops rows, int firstColumn, List<Class<?>> types, BitSet used, Placeholders placeholders, Loops loops) {
 
     /** The limit for the new values of a batch. A function can return far more than it reads. */
     private static final long MAX_BYTES = 2L * Batch.MAX_BYTES;
@@ -59,7 +60,8 @@ public record ComputedColumns(
                     Template.class,
                     List.of(records.assembler(used), function, RowShredder.of(onlyNew(form, columns))));
             Placeholders placeholders = passedOn.isEmpty() ? Placeholders.NONE : new Placeholders(passedOn);
-            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), used, placeholders, loops));
+            return Optional.of(
+                    new ComputedColumns(records.on(form), columns, List.copyOf(types), used, placeholders, loops));
         });
     }
 
@@ -126,19 +128,19 @@ public record ComputedColumns(
     }
 
     /** Returns the writers that {@link #compute} fills, which the caller reuses for all batches. */
-    public VectorWriter[] newWriters(int columns) {
-        VectorWriter[] writers = new VectorWriter[columns + types.size()];
+    public VectorWriter[] newWriters() {
+        VectorWriter[] writers = new VectorWriter[firstColumn + types.size()];
         for (int i = 0; i < types.size(); i++) {
-            writers[columns + i] = new VectorWriter(types.get(i), VectorWriter.Usage.FLAT, new ObjectSizes());
+            writers[firstColumn + i] = new VectorWriter(types.get(i), VectorWriter.Usage.FLAT, new ObjectSizes());
             if (types.get(i) == String.class) {
-                writers[columns + i].accept(placeholders);
+                writers[firstColumn + i].accept(placeholders);
             }
         }
         return writers;
     }
 
     /**
-     * Returns the columns followed by the new ones, which are filled at the given positions.
+     * Returns the new columns, which are filled at the given positions.
      *
      * @return null if the values are too large, or the function failed: it does so again row by row, which reports the row
      */
@@ -166,7 +168,7 @@ public record ComputedColumns(
                 }
                 all[i].settle(rows); // null flags and scales are usually constant
             }
-            return all;
+            return Arrays.copyOfRange(all, firstColumn, all.length);
         } catch (Exception e) {
             return null;
         }

@@ -248,6 +248,14 @@ final class Calls {
         if (findings.harmless != null) {
             findings.harmless.passes(arguments);
         }
+        ExpressionBuilder expressions = findings.expressions();
+        Value joined = expressions == null
+                ? null
+                : expressions.concatenation(
+                        call, ClassFiles.methodType(call.desc, context).parameterList(), arguments);
+        if (joined != null) {
+            return joined;
+        }
         return LambdaTarget.of(call, context)
                 .map(target -> closure(target, result, call.name + call.bsmArgs[0], arguments))
                 .orElseGet(() -> jdk.dynamic(call, context, result, arguments));
@@ -278,7 +286,8 @@ final class Calls {
     /** A call that may be the first use of a class is not skipped, since the static initialiser can throw. */
     private void initializeClass(Class<?> type) {
         for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-            if (ClassFiles.code(at, "<clinit>", "()V").isPresent()) {
+            if (ClassFiles.code(at, "<clinit>", "()V").isPresent()
+                    && (findings.path == null || !findings.path.isInitialized(at))) {
                 findings.mayThrow();
             }
         }

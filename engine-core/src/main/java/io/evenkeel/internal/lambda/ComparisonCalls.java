@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Models the JDK methods that create constants or compare a part of the row with one or with another part, on a {@link
- * PredicatePath}. Confined to one thread.
+ * ExecutionPath}. Confined to one thread.
  */
 final class ComparisonCalls {
 
@@ -59,9 +59,9 @@ final class ComparisonCalls {
     /** Each constant costs a pass over the column, and a path of the analysis. */
     private static final int MAX_IN_LIST = 10;
 
-    private final PredicatePath path;
+    private final ExecutionPath path;
 
-    ComparisonCalls(PredicatePath path) {
+    ComparisonCalls(ExecutionPath path) {
         this.path = path;
     }
 

@@ -56,6 +56,9 @@ public sealed interface Decision {
     /** A test without side effects about which nothing else is known. */
     record Other() implements Test {}
 
+    /** Whether a class has been initialised, which calling the function for a row that gets here ensures. Only in a {@link Trace}. */
+    record Initialized(Class<?> type) implements Test {}
+
     /** Whether a part of the row is null. */
     record IsNull(InputShape value) implements Test {}
 

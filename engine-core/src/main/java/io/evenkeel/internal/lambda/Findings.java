@@ -41,9 +41,9 @@ final class Findings {
     final @Nullable HarmlessCalls harmless;
 
     /** Null if all paths are analysed together. */
-    final @Nullable PredicatePath path;
+    final @Nullable ExecutionPath path;
 
-    Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless, @Nullable PredicatePath path) {
+    Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless, @Nullable ExecutionPath path) {
         this.rows = rows;
         this.harmless = harmless;
         this.path = path;
@@ -53,9 +53,15 @@ final class Findings {
     @Nullable
     Value modelled(Method method, List<Value> arguments) {
         if (path != null) {
-            return path.calls.call(method, arguments);
+            return path.call(method, arguments);
         }
         return harmless == null ? null : harmless.call(method, arguments);
+    }
+
+    /** Returns null unless a path is traced. */
+    @Nullable
+    ExpressionBuilder expressions() {
+        return path == null ? null : path.expressions;
     }
 
     /** Returns the abstract value of a known value of a declared type. */

@@ -54,6 +54,7 @@ public final class LambdaAnalyzer {
 
     private static final ClassScopedCache<Effects> EFFECTS = new ClassScopedCache<>();
     private static final ClassScopedCache<Decision> DECISIONS = new ClassScopedCache<>();
+    private static final ClassScopedCache<Trace> TRACES = new ClassScopedCache<>();
 
     private LambdaAnalyzer() {}
 
@@ -89,7 +90,19 @@ public final class LambdaAnalyzer {
                 predicate,
                 List.of(rows),
                 cause -> Decision.Outcome.UNKNOWN,
-                () -> PredicatePath.explore(rows, onPath));
+                () -> ExecutionPath.explore(rows, onPath));
+    }
+
+    /** Returns the path that a function takes for rows of a shape, given the answers to its first tests. */
+    public static Trace trace(SerializableFunction<?, ?> function, InputShape rows, List<Boolean> answers) {
+        Function<Findings, Analysis> onPath =
+                findings -> interpret(function, SerializableFunction.class, List.of(Input.ROW), () -> findings);
+        return cached(
+                TRACES,
+                function,
+                List.of(rows, answers),
+                cause -> Trace.UNKNOWN,
+                () -> ExecutionPath.trace(rows, answers, onPath));
     }
 
     private static List<Class<?>> interfacesOf(Object function) {

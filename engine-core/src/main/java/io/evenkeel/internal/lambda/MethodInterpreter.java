@@ -36,7 +36,7 @@ import org.objectweb.asm.tree.analysis.Interpreter;
 
 /**
  * Gives each instruction of one method its meaning on abstract values. ASM's {@link Analyzer} drives it through
- * branches, loops and exception handlers until nothing changes, or else it follows one {@link PredicatePath}. Confined to one thread.
+ * branches, loops and exception handlers until nothing changes, or else it follows one {@link ExecutionPath}. Confined to one thread.
  */
 final class MethodInterpreter extends Interpreter<Value> {
 
@@ -146,7 +146,7 @@ final class MethodInterpreter extends Interpreter<Value> {
                 || next.getType() == AbstractInsnNode.LOOKUPSWITCH_INSN;
     }
 
-    private void follow(PredicatePath path, MethodNode code) throws AnalyzerException {
+    private void follow(ExecutionPath path, MethodNode code) throws AnalyzerException {
         Frame<Value> frame = new ConstructingFrame(code.maxLocals, code.maxStack);
         for (int local = 0; local < code.maxLocals; local++) {
             frame.setLocal(local, parameters.getOrDefault(local, Special.UNSET));
@@ -308,7 +308,10 @@ final class MethodInterpreter extends Interpreter<Value> {
     @Override
     public Value binaryOperation(AbstractInsnNode next, Value left, Value right) {
         int opcode = next.getOpcode();
-        Value known = opcode == Opcodes.AALOAD ? knownElement(left, next.getPrevious()) : null;
+        ExpressionBuilder expressions = findings.expressions();
+        Value known = opcode == Opcodes.AALOAD
+                ? knownElement(left, next.getPrevious())
+                : expressions == null ? null : expressions.arithmetic(opcode, left, right);
         if (known != null) {
             return known;
         } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {

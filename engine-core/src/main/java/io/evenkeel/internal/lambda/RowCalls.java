@@ -8,6 +8,7 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +63,7 @@ final class RowCalls {
         findings.mayThrow();
         boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
         return values.compute(
-                method.getReturnType(),
+                resultType(method, arguments),
                 arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
     }
 
@@ -122,21 +123,57 @@ final class RowCalls {
             return null;
         }
         InputShape shape = findings.shapeOf(row);
-        if (shape == null || !shape.hasTypedColumn(name)) {
+        if (shape == null) {
             return null;
+        } else if (!shape.hasTypedColumn(name)) {
+            return resultType(method, arguments) == BigDecimal.class
+                            || (method.getReturnType() == Object.class && !namesClass(method))
+                    ? decimalColumn(row, shape.schema(), name, findings)
+                    : null;
         }
         Input column = findings.typed(row.part(PartsRead.column(name), Object.class));
         if (method.getName().equals("isNull")) {
             findings.inspect(column);
             return findings.captured(findings.isNullable(column), boolean.class); // a constant only on a path
         }
-        boolean namesClass = method.getName().equals("get") && method.getParameterCount() == 2;
+        boolean namesClass = namesClass(method);
         Class<?> result = namesClass ? constant(arguments.get(2), Class.class) : method.getReturnType();
         boolean isUnchanged = result != null
                 && (result.isPrimitive()
                         ? !namesClass && column.type() == Primitives.box(result) && !findings.isNullable(column)
                         : result.isAssignableFrom(column.type()));
         return isUnchanged ? values.convert(column, method.getReturnType()) : null;
+    }
+
+    /** Returns a class of the results of a call. */
+    private static Class<?> resultType(Method method, List<Value> arguments) {
+        Class<?> named = namesClass(method) ? constant(arguments.get(2), Class.class) : null;
+        return named == null ? method.getReturnType() : Primitives.box(named);
+    }
+
+    private static boolean namesClass(Method method) {
+        return isGetter(method) && method.getName().equals("get") && method.getParameterCount() == 2;
+    }
+
+    /** Returns in a trace the value of a column of decimals, provided that the row does not rescale it; otherwise null. */
+    private static @Nullable Value decimalColumn(Input row, @Nullable Schema schema, String name, Findings findings) {
+        ExpressionBuilder expressions = findings.expressions();
+        Input column = findings.typed(row.part(PartsRead.column(name), Object.class));
+        if (expressions == null
+                || schema == null
+                || column.type() != BigDecimal.class
+                || schema.typeOf(name).precision() == 0) {
+            return null;
+        }
+        ColumnType type = schema.typeOf(name);
+        return findings.isNullable(column)
+                ? Special.NULL
+                : expressions.operator(
+                        Value.Expression.TYPED_DECIMAL,
+                        BigDecimal.class,
+                        column,
+                        new Value.Constant(type.precision(), int.class),
+                        new Value.Constant(type.scale(), int.class));
     }
 
     /** Returns the result of {@code with} or {@code rename} for constant names; otherwise null. */

@@ -3,6 +3,8 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.lang.reflect.Method;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An abstract value: what the analysis knows about a local variable, a stack entry or a result. Immutable. */
@@ -310,7 +313,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     }
 
     /**
-     * The function object, an object that it holds, or a string or class constant; on a {@link PredicatePath} any constant.
+     * The function object, an object that it holds, or a string or class constant; on an {@link ExecutionPath} any constant.
      * Compared by identity, so that no user code runs.
      */
     record Captured(Object object) implements Value {
@@ -348,11 +351,11 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         static final Computed UNKNOWN = new Computed(Object.class);
     }
 
-    /** A known primitive value, with 1 for true. Only on a {@link PredicatePath}. */
+    /** A known primitive value, with 1 for true. Only on an {@link ExecutionPath}. */
     record Constant(Number number, Class<?> type) implements Value {}
 
     /**
-     * An integer whose sign tells how a part of the input compares with a constant. Only on a {@link PredicatePath}.
+     * An integer whose sign tells how a part of the input compares with a constant. Only on an {@link ExecutionPath}.
      *
      * @param sign the sign if the part is above the constant
      * @param unordered the sign if the part is NaN
@@ -368,6 +371,58 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
             int sides =
                     Decision.sides(side -> holds.test(side * sign)) | (holds.test(unordered) ? Decision.UNORDERED : 0);
             return new Decision.Compared(part, constant, sides);
+        }
+    }
+
+    /**
+     * The result of a pure operation. Only in a {@link Trace}, which holds for a row if the operation neither throws nor returns null.
+     *
+     * @param name that of an operator, or {@code Class.method}
+     * @param method the method of the JDK that computes it, whose receiver is the first operand; null for an operator
+     * @param operands constants, parts of the input and further expressions, none of which is null
+     */
+    record Expression(String name, @Nullable Method method, List<Value> operands, Class<?> type)
+            implements Value, InputShape {
+        /** Boxes or unboxes a value, or converts it to another primitive type. */
+        public static final String CAST = "cast";
+
+        /** Joins any number of strings. */
+        public static final String CONCAT = "concat";
+
+        /** Takes a decimal, a precision and a scale, and fails unless the decimal has that type. */
+        public static final String TYPED_DECIMAL = "typedDecimal";
+
+        public Expression {
+            operands = List.copyOf(operands);
+        }
+
+        /** Returns the name with the types of the operands, as in {@code BigDecimal.setScale(BigDecimal,int,RoundingMode)}. */
+        public String signature() {
+            return operands.stream()
+                    .map(operand -> ZoneId.class.isAssignableFrom(operand.type())
+                            ? "ZoneId"
+                            : operand.type().getSimpleName())
+                    .collect(Collectors.joining(",", name + "(", ")"));
+        }
+
+        @Override
+        public int weight() {
+            return 1 + operands.stream().mapToInt(Value::weight).sum();
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return type;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return false;
+        }
+
+        @Override
+        public @Nullable InputShape part(String accessor) {
+            return null;
         }
     }
 

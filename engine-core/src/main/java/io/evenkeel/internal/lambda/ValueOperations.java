@@ -69,15 +69,26 @@ final class ValueOperations {
         Input source =
                 value instanceof Widened widened ? widened.source() : value instanceof Input input ? input : null;
         findings.consume(value);
-        return source != null && Primitives.widens(from, type) ? new Widened(source, type) : new Computed(type);
+        return source != null && Primitives.widens(from, type)
+                ? new Widened(source, type)
+                : traced(value, new Computed(type));
     }
 
-    private static Value box(Value value) {
+    /** Returns the conversion of a value as an expression in a trace, and otherwise a result that has only its type. */
+    private Value traced(Value value, Value result) {
+        ExpressionBuilder expressions = findings.expressions();
+        Value cast = expressions == null ? null : expressions.operator(Value.Expression.CAST, result.type(), value);
+        return cast == null ? result : cast;
+    }
+
+    private Value box(Value value) {
         Class<?> box = Primitives.box(value.type());
         if (value instanceof Input input) {
             return new Input(input.path(), box, true);
         }
-        return value instanceof Widened widened ? new Widened(widened.source(), box) : new Instance(box, false);
+        return value instanceof Widened widened
+                ? new Widened(widened.source(), box)
+                : traced(value, new Instance(box, false));
     }
 
     private Value unbox(Value value, Class<?> wanted) {
@@ -94,7 +105,9 @@ final class ValueOperations {
         } else if (value instanceof Value.Captured box) {
             return findings.captured(box.object(), type);
         }
-        return value instanceof Widened widened ? new Widened(widened.source(), type) : compute(type, value);
+        return value instanceof Widened widened
+                ? new Widened(widened.source(), type)
+                : traced(value, compute(type, value));
     }
 
     /** Returns a record of these components. */

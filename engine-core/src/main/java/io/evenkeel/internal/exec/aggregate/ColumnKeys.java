@@ -40,7 +40,7 @@ final class ColumnKeys {
     private boolean memoizes = true;
     private boolean hasHugeKeys;
 
-    /** Grows while more than a quarter of the rows miss the memo, as when each batch has a dictionary of its own . */
+    /** Grows while more than a quarter of the rows miss the memo, as when each batch has a dictionary of its own. */
     private long missBalance;
 
     private @Nullable Memo memo;

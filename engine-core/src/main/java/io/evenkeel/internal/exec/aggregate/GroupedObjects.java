@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** A state object per group, for any combiner. */
@@ -10,6 +11,9 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     private final Combiner<V, C> combiner;
     private final CombiningLoops.Finder loops;
     private final ObjectSlots combined = new ObjectSlots();
+
+    /** Whether {@link DecimalAdditions} can replace the combiner; null until the states are decimals. */
+    private @Nullable Boolean addsDecimals;
 
     GroupedObjects(Combiner<V, C> combiner) {
         this.combiner = combiner;
@@ -63,9 +67,25 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
         }
         while (late != null && row < rows.size()) {
             combined.preferWords(); // the first state determines the class
-            row = loops.of(late, combined).combine(rows, row, groups, combined);
+            if (late.copied() != null && addsDecimals()) {
+                row = DecimalAdditions.addAll(late.copied(), rows, row, groups, combined.words());
+            }
+            if (row < rows.size()) {
+                row = loops.of(late, combined).combine(rows, row, groups, combined);
+            }
         }
         return input + 1;
+    }
+
+    private boolean addsDecimals() {
+        WordLayout layout = combined.layout();
+        if (layout == null || layout.type() != BigDecimal.class) {
+            return false;
+        }
+        if (addsDecimals == null) {
+            addsDecimals = DecimalAdditions.canReplace(combiner);
+        }
+        return addsDecimals;
     }
 
     @Override

@@ -22,6 +22,7 @@ public final class ColumnWork {
     private final RecordLoops records;
     private final RowWork work;
     private final WorkPlan plan;
+    private final ComputedInputs inputs;
 
     /** Creates rows with the components that the key function reads; null until a key is needed. */
     private @Nullable RowAssembler keyInput;
@@ -33,6 +34,7 @@ public final class ColumnWork {
         this.records = records;
         this.work = work;
         this.plan = plan;
+        this.inputs = new ComputedInputs(records, work, plan);
         this.numbers = numbers;
     }
 
@@ -96,7 +98,7 @@ public final class ColumnWork {
             into.takeMarked(columns[work.steps().get(0).mark()].words(from + count), from, count);
         }
         plan.copied().copy(columns, into);
-        into.leave(plan.late(), columns);
+        inputs.leave(rows, into);
         for (WorkPlan.Further further : plan.further()) {
             further.loops().run(columns, into, further.input(), further.kind());
         }

@@ -7,7 +7,6 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
-import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,23 +22,26 @@ final class ComputedStep {
     private final RowFilter conditions;
     private final List<RowWork.Step> steps;
     private final int[] positions = new int[Batch.MAX_ROWS];
-    private final VectorWriter[] writers;
+    private final FunctionEvaluator evaluator;
     private final Vector passed = new Vector();
 
     /** Whether calling the function for each row also pays. */
     private final boolean computesEachRow;
 
-    private @Nullable MemoizedColumns memo;
-
-    private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions, boolean allowsStrings) {
+    private ComputedStep(
+            ColumnRows rows,
+            SerializableFunction<Object, Object> function,
+            ComputedColumns computed,
+            RowFilter conditions,
+            boolean allowsStrings) {
         this.computesEachRow = computed.areNumbers()
                 || (allowsStrings
                         && (computed.rows().form() instanceof RowForm.Struct
                                 || computed.rows().form() instanceof RowForm.Elements));
-        this.memo = MemoizedColumns.of(rows, computed).orElse(null);
+        this.evaluator = new FunctionEvaluator(rows.records(), function, computed);
         this.computed = computed;
         this.conditions = conditions;
-        this.writers = computed.newWriters(rows.columns().length);
+
         this.steps = rows.steps().isEmpty()
                 ? List.of()
                 : List.of(RowWork.Step.selecting(
@@ -55,8 +57,7 @@ final class ComputedStep {
         return rows.records()
                 .computed(function, rows.columns().length)
                 .flatMap(computed -> RowFilter.of(rows)
-                        .map(conditions -> new ComputedStep(rows, computed, conditions, allowsStrings)))
-                .filter(step -> step.computesEachRow || step.memo != null);
+                        .map(conditions -> new ComputedStep(rows, function, computed, conditions, allowsStrings)));
     }
 
     /**
@@ -74,11 +75,7 @@ final class ComputedStep {
         } catch (FailedRowException e) {
             return null;
         }
-        Vector[] columns = memo == null ? null : memo.compute(rows.columns(), rows.end(), positions, count, writers);
-        if (columns == null) {
-            memo = null;
-            columns = computesEachRow ? computed.compute(rows.columns(), rows.end(), positions, count, writers) : null;
-        }
+        Vector[] columns = evaluator.evaluate(rows.columns(), rows.end(), positions, count, computesEachRow);
         if (columns == null) {
             return null;
         }

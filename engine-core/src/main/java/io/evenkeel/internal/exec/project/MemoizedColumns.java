@@ -8,15 +8,19 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates {@link ComputedColumns} once for each combination of their inputs, if there can be only few: dates, enums and
+ * Evaluates a function once for each combination of its inputs, if there can be only few: dates, enums and
  * the entries of a dictionary. The combinations are identified by {@link KeyNumbers}. Computed strings share one
  * dictionary, so later operators also hash and encode each of them once. Confined to the task's thread.
  */
-final class MemoizedColumns {
+final class MemoizedColumns implements ColumnFunction {
 
     /** The table then takes 2 MB. */
     private static final int MAX_BITS = 20;
@@ -29,9 +33,11 @@ final class MemoizedColumns {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private final ComputedColumns computed;
+    private final ColumnFunction function;
+    private final List<Class<?>> types;
+    private final BitSet used;
     private final RowForm form;
-    private KeyNumbers numbers;
+    private @Nullable KeyNumbers numbers;
 
     /** For each number, its row in {@link #results} plus 1, or 0. */
     private char[] table = {};
@@ -41,77 +47,90 @@ final class MemoizedColumns {
 
     private final Vector[] outputs;
     private final Vector picked = new Vector();
-    private final long[] rowNumbers = new long[Batch.MAX_ROWS];
-    private final int[] newPositions = new int[Batch.MAX_ROWS];
+    private long[] rowNumbers = {};
+    private int[] newPositions = {};
+    private int[] allRows = {};
     private long rows;
     private long calls;
 
-    private MemoizedColumns(ComputedColumns computed, RowForm form, KeyNumbers numbers) {
-        this.computed = computed;
+    private MemoizedColumns(RowForm form, BitSet used, List<Class<?>> types, ColumnFunction function) {
         this.form = form;
-        this.numbers = numbers;
-        this.results = new VectorWriter[computed.types().size()];
+        this.used = used;
+        this.types = types;
+        this.function = function;
+        this.results = new VectorWriter[types.size()];
         this.outputs = new Vector[results.length];
         Arrays.setAll(outputs, column -> new Vector());
     }
 
-    /** Returns the memo for rows like these; empty also if only numbers are computed from numbers, which costs about as much as a lookup. */
-    static Optional<MemoizedColumns> of(ColumnRows rows, ComputedColumns computed) {
-        RowForm form = rows.records().form();
-        return (computed.areNumbers() && !MemoizedFilter.createsObjects(form, computed.used()))
-                        || !rows.reads().rules().eliminatesCalls()
+    /** Returns the memo for rows of a form; empty if only numbers are computed from numbers, which costs about as much as a lookup. */
+    static Optional<MemoizedColumns> of(RowForm form, ComputedColumns computed, ColumnFunction called) {
+        return computed.areNumbers() && !MemoizedFilter.createsObjects(form, computed.used())
                 ? Optional.empty()
-                : KeyNumbers.of(computed.used(), form, rows.columns(), rows.end(), MAX_BITS)
-                        .map(numbers -> new MemoizedColumns(computed, form, numbers));
+                : Optional.of(new MemoizedColumns(form, computed.used(), computed.types(), called));
     }
 
-    /**
-     * Works like {@link ComputedColumns#compute}. It also returns null if memoising does not pay. It must not be used
-     * again after that.
-     */
-    Vector @Nullable [] compute(Vector[] columns, int end, int[] positions, int count, VectorWriter[] writers) {
+    /** Returns the memo of a function that reads some values, and returns columns of some types. */
+    static MemoizedColumns ofValues(List<RowForm> values, List<Class<?>> types, ColumnFunction function) {
+        RowForm all = new RowForm.Elements(Object[].class, values);
+        return new MemoizedColumns(all, all.columns(), types, function);
+    }
+
+    /** Works like {@link #compute} for the first rows. */
+    Vector @Nullable [] computeAll(Vector[] columns, int count) {
+        if (allRows.length < count) {
+            allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
+        }
+        return compute(columns, count, allRows, count);
+    }
+
+    /** Also returns null if memoising does not pay. It must not be used again after that. */
+    @Override
+    public Vector @Nullable [] compute(Vector[] columns, int end, int[] positions, int count) {
         if (calls > FREE_CALLS + rows / 4 || !prepare(columns, end)) {
             return null;
         }
-        numbers.number(columns, positions, count, rowNumbers);
+        if (rowNumbers.length < count) {
+            rowNumbers = new long[Batch.MAX_ROWS];
+            newPositions = new int[Batch.MAX_ROWS];
+        }
+        Objects.requireNonNull(numbers).number(columns, positions, count, rowNumbers);
         int added = findNew(positions, count);
         rows += count;
         calls += added;
         if (added > 0) {
-            Vector[] withNew = computed.compute(columns, end, newPositions, added, writers);
-            if (withNew == null) {
+            Vector[] fresh = function.compute(columns, end, newPositions, added);
+            if (fresh == null) {
                 return null;
             }
             for (int i = 0; i < results.length; i++) {
-                picked.pick(withNew[columns.length + i], newPositions, 0, added);
+                picked.pick(fresh[i], newPositions, 0, added);
                 results[i].copy(picked, 0, added, resultCount);
             }
             resultCount += added;
         }
-        Vector[] all = Arrays.copyOf(columns, columns.length + outputs.length);
+
         for (int i = 0; i < outputs.length; i++) {
             long[] words = outputs[i].open(end);
             Arrays.fill(words, 0, count < end ? end : 0, 0);
             lookUp(results[i].vector().words(resultCount), positions, count, words);
             outputs[i].use(results[i].dictionary());
-            all[columns.length + i] = outputs[i];
+            outputs[i].settle(end);
         }
-        return all;
+        return outputs;
     }
 
     /** Makes the numbering and the table apply to some vectors, and returns whether that is possible. */
     private boolean prepare(Vector[] columns, int end) {
-        if (table.length > 0 && resultCount < MAX_RESULTS && bytes() < MAX_BYTES && numbers.fits(columns, end)) {
+        if (numbers != null && resultCount < MAX_RESULTS && bytes() < MAX_BYTES && numbers.fits(columns, end)) {
             return true;
         }
-        Optional<KeyNumbers> others = KeyNumbers.of(computed.used(), form, columns, end, MAX_BITS);
+        Optional<KeyNumbers> others = KeyNumbers.of(used, form, columns, end, MAX_BITS);
         if (others.isPresent()) {
             numbers = others.get();
             table = new char[1 << numbers.bits()];
             resultCount = 0;
-            Arrays.setAll(
-                    results,
-                    i -> new VectorWriter(computed.types().get(i), VectorWriter.Usage.SCAN, new ObjectSizes()));
+            Arrays.setAll(results, i -> new VectorWriter(types.get(i), VectorWriter.Usage.SCAN, new ObjectSizes()));
         }
         return others.isPresent();
     }

@@ -46,7 +46,7 @@ final class Prefilter {
     private Prefilter(Marker marker, ColumnRows rows, SerializablePredicate<Object> filter) {
         int column = rows.columns().length;
         this.marker = marker;
-        this.earlier = rows.steps().isEmpty() ? -1 : rows.steps().get(0).mark();
+        this.earlier = earlierMarks(rows);
         this.called = new PendingSteps(
                 List.of(new RowWork.Step(null, filter).on(rows.records()).markedBy(column)));
         this.selected = new PendingSteps(List.of(RowWork.Step.selecting(column, rows.records())));
@@ -62,14 +62,19 @@ final class Prefilter {
             return Optional.empty();
         }
         VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
-        // A memoised filter must not be called for a row that an earlier one has rejected.
-        Optional<Marker> marker = vectorized.isPreferred() || !rows.steps().isEmpty()
-                ? Optional.empty()
-                : MemoizedFilter.of(rows, filter);
-        if (marker.isEmpty() && (vectorized.isPreferred() || vectorized.isUseful())) {
-            marker = Optional.of(vectorized);
+        if (vectorized.isPreferred()) {
+            return Optional.of(new Prefilter(vectorized, rows, filter));
         }
-        return marker.map(chosen -> new Prefilter(chosen, rows, filter));
+        Marker partial = vectorized.isUseful() ? vectorized : null;
+        // A memoised filter must not be called for a row that an earlier one has rejected.
+        return (rows.steps().isEmpty() ? MemoizedFilter.of(rows, filter) : Optional.<Marker>empty())
+                .or(() -> ComputedFilter.of(rows, filter, earlierMarks(rows), partial))
+                .or(() -> Optional.ofNullable(partial))
+                .map(marker -> new Prefilter(marker, rows, filter));
+    }
+
+    private static int earlierMarks(ColumnRows rows) {
+        return rows.steps().isEmpty() ? -1 : rows.steps().get(0).mark();
     }
 
     /** Returns the rows with the filter as a pending step, and a further column that is 0 where a row cannot pass. */

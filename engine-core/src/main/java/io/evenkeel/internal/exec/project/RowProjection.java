@@ -9,7 +9,6 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
-import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,7 @@ public final class RowProjection {
     private final boolean hasObjects;
     private final SerializableFunction<Object, Object> function;
     private final @Nullable ComputedColumns computed;
-    private VectorWriter @Nullable [] writers;
-    private @Nullable MemoizedColumns memo;
+    private @Nullable FunctionEvaluator evaluator;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
     private @Nullable RowAssembler assembler;
@@ -102,15 +100,8 @@ public final class RowProjection {
         }
         Vector[] columns = rows.columns();
         if (computed != null) {
-            if (writers == null) {
-                writers = computed.newWriters(columns.length);
-                memo = MemoizedColumns.of(rows, computed).orElse(null);
-            }
-            columns = memo == null ? null : memo.compute(columns, rows.end(), positions, count, writers);
-            if (columns == null) {
-                memo = null;
-                columns = computed.compute(rows.columns(), rows.end(), positions, count, writers);
-            }
+            evaluator = evaluator == null ? new FunctionEvaluator(records, function, computed) : evaluator;
+            columns = evaluator.evaluate(columns, rows.end(), positions, count, true);
         }
         boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);

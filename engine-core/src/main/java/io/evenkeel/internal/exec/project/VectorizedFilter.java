@@ -48,7 +48,8 @@ final class VectorizedFilter implements Prefilter.Marker {
                         .ifPresent(kernel -> kernels.put(test, kernel)));
     }
 
-    private static Optional<Kernel> kernel(Test test) {
+    /** Returns the kernel of a test; empty if it has none. */
+    static Optional<Kernel> kernel(Test test) {
         if (test instanceof Compared compared) {
             return ComparisonKernels.of(compared);
         } else if (test instanceof Related related) {
@@ -96,7 +97,14 @@ final class VectorizedFilter implements Prefilter.Marker {
 
     /** Returns whether this is the best marker: it matches strings, or it decides every row at which the filter does not fail. */
     boolean isPreferred() {
-        return decision.tests().anyMatch(Matches.class::isInstance) || (isUseful() && isComplete(decision));
+        return decision.tests().anyMatch(Matches.class::isInstance)
+                || ((isUseful() || testsOnlyForNull()) && isComplete(decision));
+    }
+
+    private boolean testsOnlyForNull() {
+        return !kernels.isEmpty()
+                && decision.tests().allMatch(IsNull.class::isInstance)
+                && decision.tests().count() <= MAX_TESTS;
     }
 
     /** Returns whether it evaluates a comparison. */

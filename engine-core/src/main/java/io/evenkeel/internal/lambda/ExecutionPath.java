@@ -14,9 +14,11 @@ import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Widened;
 import io.evenkeel.internal.record.Primitives;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +29,17 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
- * One path through a predicate. On a path the interpreter tracks constants, and takes one side of each branch instead of merging
- * both. The {@link Decision} is built by interpreting the predicate once per path, each time with other answers to its tests. A
- * path ends as unknown at a loop, or at the first instruction that may throw or have a side effect. Confined to one thread.
+ * One path through a function. On a path the interpreter tracks constants, and takes one side of each branch instead of
+ * merging both. The {@link Decision} of a predicate is built by interpreting it once per path, each time with other
+ * answers to its tests. A {@link Trace} is a single path, with the expressions that are computed on it. A path ends as
+ * unknown at a loop, or at the first other instruction that may throw or have a side effect. Confined to one thread.
  */
-final class PredicatePath {
+final class ExecutionPath {
 
     /** The number of instructions on all paths together. */
     private static final int BUDGET = 20_000;
+
+    private static final int TRACE_BUDGET = 2_000;
 
     /** The conditions of the jumps from {@code IFEQ} and from {@code IF_ICMPEQ} on. */
     private static final List<IntPredicate> JUMPS = List.of(
@@ -46,9 +51,12 @@ final class PredicatePath {
             sign -> sign <= 0);
 
     final Findings findings;
-    final ComparisonCalls calls = new ComparisonCalls(this);
+    private final ComparisonCalls comparisons = new ComparisonCalls(this);
 
-    /** The tests so far and their answers. The first answers are prescribed, and all later ones are true. */
+    /** Null unless the path is traced. */
+    final @Nullable ExpressionBuilder expressions;
+
+    /** The tests so far and their answers. The first answers are prescribed, and later ones are false only in a trace. */
     private final List<Test> tests = new ArrayList<>();
 
     private final List<Boolean> answers;
@@ -56,7 +64,8 @@ final class PredicatePath {
     /** The instructions that are left, shared by all paths. */
     private final int[] budget;
 
-    private PredicatePath(InputShape rows, List<Boolean> answers, int[] budget) {
+    private ExecutionPath(InputShape rows, List<Boolean> answers, int[] budget, boolean isTraced) {
+        this.expressions = isTraced ? new ExpressionBuilder(this) : null;
         this.findings = new Findings(rows, null, this);
         this.answers = new ArrayList<>(answers);
         this.budget = budget;
@@ -64,18 +73,42 @@ final class PredicatePath {
 
     /** Returns the decision of the predicate that {@code interpreter} interprets. */
     static Decision explore(InputShape rows, Function<Findings, Analysis> interpreter) {
-        return new PredicatePath(rows, List.of(), new int[] {BUDGET}).explore(rows, interpreter, 0);
+        return new ExecutionPath(rows, List.of(), new int[] {BUDGET}, false).explore(rows, interpreter, 0);
     }
 
     /** Follows this path, and then the other side of each test after the {@code prescribed} ones. */
     private Decision explore(InputShape rows, Function<Findings, Analysis> interpreter, int prescribed) {
         Decision decision = budget[0] < 0 ? Outcome.UNKNOWN : outcome(interpreter.apply(findings));
         for (int test = tests.size() - 1; test >= prescribed; test--) {
-            PredicatePath other = new PredicatePath(rows, answers.subList(0, test), budget);
+            ExecutionPath other = new ExecutionPath(rows, answers.subList(0, test), budget, false);
             other.answers.add(false);
             decision = Branch.of(tests.get(test), decision, other.explore(rows, interpreter, test + 1));
         }
         return decision;
+    }
+
+    /** Returns the trace of the function that {@code interpreter} interprets. */
+    static Trace trace(InputShape rows, List<Boolean> answers, Function<Findings, Analysis> interpreter) {
+        ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, true);
+        Analysis analysis = interpreter.apply(path.findings);
+        return new Trace(
+                path.tests,
+                analysis.isRemovable() ? analysis.result() : null,
+                Objects.requireNonNull(path.expressions).roots());
+    }
+
+    /** Returns the result of a call that the path understands; otherwise null. */
+    @Nullable
+    Value call(Method method, List<Value> arguments) {
+        Value known = comparisons.call(method, arguments);
+        return expressions != null && (known == null || known instanceof Computed)
+                ? expressions.call(method, arguments)
+                : known;
+    }
+
+    /** Returns whether the static initialiser of a class has run on this path. Only a trace can ask for that. */
+    boolean isInitialized(Class<?> type) {
+        return expressions != null && holds(new Decision.Initialized(type));
     }
 
     private Outcome outcome(Analysis analysis) {
@@ -87,13 +120,13 @@ final class PredicatePath {
 
     /** Returns the answer to a test on this path. */
     boolean holds(Test test) {
-        int known = test instanceof IsNull ? tests.indexOf(test) : -1;
+        int known = test instanceof IsNull || test instanceof Decision.Initialized ? tests.indexOf(test) : -1;
         if (known >= 0) {
             return answers.get(known);
         }
         tests.add(test);
         if (answers.size() < tests.size()) {
-            answers.add(true);
+            answers.add(expressions == null);
         }
         return answers.get(tests.size() - 1);
     }
@@ -107,11 +140,13 @@ final class PredicatePath {
         return holds(sign instanceof Order order ? order.test(condition) : new Other());
     }
 
-    /** Returns the shape of a value that is an unchanged or widened part of the row; otherwise null. */
+    /** Returns the shape of a value that is an unchanged or widened part of the row, or an expression; otherwise null. */
     @Nullable
     InputShape shapeOf(Value value) {
         Value source = value instanceof Widened widened ? widened.source() : value;
-        return source instanceof Input input ? findings.shapeOf(input) : null;
+        return source instanceof Input input
+                ? findings.shapeOf(input)
+                : source instanceof Value.Expression computed ? computed : null;
     }
 
     private boolean isNull(Value value) {
@@ -127,7 +162,8 @@ final class PredicatePath {
         boolean isTurned = left instanceof Constant;
         InputShape part = shapeOf(isTurned ? right : left);
         if (part != null
-                && Number.class.isAssignableFrom(Primitives.box(part.valueType()))
+                && (Number.class.isAssignableFrom(Primitives.box(part.valueType()))
+                        || (expressions != null && Primitives.box(part.valueType()) == Boolean.class))
                 && (isTurned ? left : right) instanceof Constant constant) {
             Number number = constant.number();
             if (constant.type() != double.class && constant.type() != float.class) {
@@ -136,17 +172,21 @@ final class PredicatePath {
                 return new Order(part, number.doubleValue(), isTurned ? -1 : 1, unordered);
             }
         }
-        return new Computed(int.class);
+        Value sign = expressions == null
+                ? null
+                : expressions.operator(unordered < 0 ? "cmpl" : "cmpg", int.class, left, right);
+        return sign == null ? new Computed(int.class) : sign;
     }
 
-    /** Returns the value of a static final field if code in {@code context} initialises its class anyway; otherwise null. */
+    /** Returns the value of a static final field if its class is initialised when code in {@code context} runs; otherwise null. */
     @Nullable
     Value staticField(Field field, Class<?> context) {
         Class<?> owner = field.getDeclaringClass();
-        if (field.isEnumConstant() && !ClassFiles.isJdk(owner)) {
+        if (field.isEnumConstant() && !ClassFiles.isJdk(owner) && expressions == null) {
             return new Computed(owner);
         }
-        boolean isConstant = Modifier.isFinal(field.getModifiers()) && (owner == context || ClassFiles.isJdk(owner));
+        boolean isConstant = Modifier.isFinal(field.getModifiers())
+                && (owner == context || ClassFiles.isJdk(owner) || isInitialized(owner));
         try {
             return isConstant && field.trySetAccessible() ? findings.captured(field.get(null), field.getType()) : null;
         } catch (IllegalAccessException e) {

@@ -1,0 +1,84 @@
+package io.evenkeel.internal.exec.project;
+
+import org.slf4j.Marker;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Positions;
+import io.evenkeel.internal.vector.Vector;
+import java.util.BitSet;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates a pure filter as a function of its columns, for as long as that needs no call for each row. Confined to the task's thread. */
+final class ComputedFilter implements Prefilter.Marker {
+    private record Outcome(SerializablePredicate<Object> filter) implements SerializableFunction<Object, Object> {
+        @Override
+        public Object apply(Object row) throws Exception {
+            return filter.test(row) ? 1 : 0;
+        }
+    }
+
+    private final int earlier;
+    private final Prefilter.@Nullable Marker fallback;
+    private final int[] positions = new int[Batch.MAX_ROWS];
+    private @Nullable FunctionEvaluator evaluator;
+
+    private ComputedFilter(FunctionEvaluator evaluator, int earlier, Prefilter.@Nullable Marker fallback) {
+        this.evaluator = evaluator;
+        this.earlier = earlier;
+        this.fallback = fallback;
+    }
+
+    /**
+     * Returns the marker for rows like these; empty if the filter is impure, or reads only primitives.
+     *
+     * @param earlier the column that is 0 where earlier filters have rejected a row, or -1
+     * @param fallback takes over if the filter turns out to need calls
+     */
+    static Optional<Prefilter.Marker> of(
+            ColumnRows rows, SerializablePredicate<Object> filter, int earlier, Prefilter.@Nullable Marker fallback) {
+        RecordLoops records = rows.records();
+        BitSet read = records.reads().components(filter);
+        if (read == null || !MemoizedFilter.createsObjects(records.form(), read)) {
+            return Optional.empty();
+        }
+        Outcome function = new Outcome(filter);
+        return records.computed(function, rows.columns().length)
+                .map(computed ->
+                        new ComputedFilter(new FunctionEvaluator(records, function, computed), earlier, fallback));
+    }
+
+    @Override
+    public boolean mark(Vector[] columns, int count, long[] into) {
+        Vector[] all = evaluator == null || count > positions.length
+                ? null
+                : evaluator.evaluate(columns, count, positions, select(columns, count), false);
+        if (all == null) {
+            evaluator = null;
+            return fallback != null && fallback.mark(columns, count, into);
+        }
+        System.arraycopy(all[columns.length].words(count), 0, into, 0, count);
+        return true;
+    }
+
+    private int select(Vector[] columns, int count) {
+        if (earlier < 0) {
+            Positions.ascend(0, count, positions);
+            return count;
+        }
+        long[] passed = columns[earlier].words(count);
+        int found = 0;
+        for (int row = 0; row < count; row++) {
+            positions[found] = row;
+            found += (int) passed[row];
+        }
+        return found;
+    }
+
+    @Override
+    public boolean isExact() {
+        return evaluator != null || (fallback != null && fallback.isExact());
+    }
+}

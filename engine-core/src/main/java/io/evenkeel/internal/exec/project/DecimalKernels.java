@@ -1,0 +1,197 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Logical;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.function.LongBinaryOperator;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles the exact methods of {@link BigDecimal} into arithmetic on unscaled values and scales. The evaluation ends at a
+ * result of more than 18 digits, and at a negative scale. Confined to the task's thread.
+ */
+final class DecimalKernels {
+    private static final int MAX_SCALE = 64;
+    private static final long[] POWERS_OF_TEN = LongStream.iterate(1, power -> 10 * power)
+            .limit(LogicalType.MAX_DECIMAL_DIGITS + 1)
+            .toArray();
+    private static final long MAX_UNSCALED = POWERS_OF_TEN[LogicalType.MAX_DECIMAL_DIGITS] - 1;
+
+    /** Up to here an integer is an exact double, so one division rounds it correctly. */
+    private static final long MAX_EXACT_DOUBLE = (1L << 52) - 1;
+
+    private final ExpressionCompiler compiler;
+    private final VectorProgram program;
+
+    DecimalKernels(ExpressionCompiler compiler) {
+        this.compiler = compiler;
+        this.program = compiler.program;
+    }
+
+    /** Returns null if it is no such operation. */
+    @Nullable
+    RowForm compile(Expression expression) {
+        List<Value> of = expression.operands();
+        return switch (expression.signature().replace("BigDecimal", "D")) {
+            case "D.valueOf(long)" -> valueOf(of.get(0), program.constant(0));
+            case "D.valueOf(long,int)" -> valueOf(of.get(0), compiler.word(of.get(1)));
+            case "D.add(D,D)" -> aligned(of, (left, right) -> checked(Math.addExact(left, right)));
+            case "D.subtract(D,D)" -> aligned(of, (left, right) -> checked(Math.subtractExact(left, right)));
+            case "D.compareTo(D,D)" -> new Column(aligned(of, Long::compare).first(), int.class);
+            case "D.multiply(D,D)" -> multiply(operand(of.get(0)), operand(of.get(1)));
+            case "D.negate(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(-word));
+            case "D.abs(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(Math.abs(word)));
+            case "D.divide(D,D,int,RoundingMode)" ->
+                divide(operand(of.get(0)), operand(of.get(1)), compiler.word(of.get(2)), mode(of.get(3)));
+            case "D.setScale(D,int,RoundingMode)" -> setScale(of.get(0), compiler.word(of.get(1)), mode(of.get(2)));
+            case "D.setScale(D,int)" -> setScale(of.get(0), compiler.word(of.get(1)), RoundingMode.UNNECESSARY);
+            case "D.longValue(D)" -> toLong(of.get(0), RoundingMode.DOWN);
+            case "D.longValueExact(D)" -> toLong(of.get(0), RoundingMode.UNNECESSARY);
+            case "D.doubleValue(D)" -> toDouble(operand(of.get(0)));
+            case "D.movePointLeft(D,int)" -> movePoint(of, Long::sum);
+            case "D.movePointRight(D,int)" -> movePoint(of, (scale, places) -> scale - places);
+            case Expression.TYPED_DECIMAL + "(D,int,int)" ->
+                typed(operand(of.get(0)), (int) ExpressionCompiler.literal(of.get(1)), (int)
+                        ExpressionCompiler.literal(of.get(2)));
+            default -> null;
+        };
+    }
+
+    private Logical operand(Value value) {
+        Logical decimal = (Logical) compiler.compile(value);
+        program.require(decimal.second(), 0, MAX_SCALE);
+        return decimal;
+    }
+
+    private static RoundingMode mode(Value value) {
+        return (RoundingMode) ExpressionCompiler.literal(value);
+    }
+
+    private Logical decimal(int unscaled, int scale) {
+        return compiler.logical(BigDecimal.class, unscaled, scale);
+    }
+
+    private Logical valueOf(Value integer, int scale) {
+        int unscaled = compiler.word(integer);
+        if (!(integer instanceof Value.Widened)) {
+            program.require(unscaled, -MAX_UNSCALED, MAX_UNSCALED);
+        }
+        return decimal(unscaled, scale);
+    }
+
+    private Logical typed(Logical value, int precision, int scale) {
+        long max = POWERS_OF_TEN[Math.min(precision, LogicalType.MAX_DECIMAL_DIGITS)] - 1;
+        program.require(value.first(), -max, max);
+        program.require(value.second(), scale, scale);
+        return value;
+    }
+
+    private Logical withDigits(Logical value, LongBinaryOperator operation) {
+        return decimal(program.map(value.first(), value.first(), operation), value.second());
+    }
+
+    private Logical multiply(Logical left, Logical right) {
+        return decimal(
+                program.map(left.first(), right.first(), DecimalKernels::product),
+                program.map(left.second(), right.second(), Long::sum));
+    }
+
+    /** Applies an operation to the unscaled values of two decimals at the larger of their scales. */
+    private Logical aligned(List<Value> operands, LongBinaryOperator operation) {
+        Logical left = operand(operands.get(0));
+        Logical right = operand(operands.get(1));
+        int scale = program.map(left.second(), right.second(), Math::max);
+        return decimal(
+                program.map(
+                        raised(left.first(), left.second(), scale),
+                        raised(right.first(), right.second(), scale),
+                        operation),
+                scale);
+    }
+
+    /** Returns an unscaled value at another scale if that is larger, and otherwise unchanged. */
+    private int raised(int unscaled, int scale, int wanted) {
+        int factor = program.map(scale, wanted, (from, to) -> powerOfTen(Math.max(0, to - from)));
+        return program.mapUnless(unscaled, factor, 1, DecimalKernels::product);
+    }
+
+    private Logical divide(Logical dividend, Logical divisor, int scale, RoundingMode mode) {
+        program.require(scale, 0, MAX_SCALE);
+        int needed = program.map(scale, divisor.second(), Long::sum);
+        return decimal(
+                program.mapUnless(
+                        raised(dividend.first(), dividend.second(), needed),
+                        raised(divisor.first(), needed, dividend.second()),
+                        1,
+                        (left, right) -> quotient(checked(left), checked(right), mode)),
+                scale);
+    }
+
+    private Logical setScale(Value value, int scale, RoundingMode mode) {
+        return divide(operand(value), decimal(program.constant(1), program.constant(0)), scale, mode);
+    }
+
+    private Column toLong(Value value, RoundingMode mode) {
+        return new Column(setScale(value, program.constant(0), mode).first(), long.class);
+    }
+
+    private Column toDouble(Logical value) {
+        return new Column(
+                program.map(value.first(), value.second(), (unscaled, scale) -> {
+                    NotVectorizableException.unless(unscaled >= -MAX_EXACT_DOUBLE && unscaled <= MAX_EXACT_DOUBLE);
+                    return Double.doubleToRawLongBits((double) unscaled / (double) powerOfTen(scale));
+                }),
+                double.class);
+    }
+
+    private Logical movePoint(List<Value> operands, LongBinaryOperator newScale) {
+        Logical value = operand(operands.get(0));
+        int moved = program.map(value.second(), compiler.word(operands.get(1)), newScale);
+        program.require(moved, -MAX_SCALE, MAX_SCALE);
+        int scale = program.mapWith(moved, 0, Math::max);
+        return decimal(raised(value.first(), moved, scale), scale);
+    }
+
+    private static long quotient(long dividend, long divisor, RoundingMode mode) {
+        long quotient = dividend / divisor;
+        long remainder = dividend - quotient * divisor;
+        if (remainder == 0) {
+            return quotient;
+        }
+        long sign = ((dividend ^ divisor) >> (Long.SIZE - 1)) | 1;
+        long belowHalf = Math.abs(divisor) - 2 * Math.abs(remainder);
+        // Negative to round away from zero, since a branch on the digits could not be predicted.
+        long direction = switch (mode) {
+            case UP -> -1;
+            case DOWN -> 0;
+            case CEILING -> -sign;
+            case FLOOR -> sign;
+            case HALF_UP -> belowHalf - 1;
+            case HALF_DOWN -> belowHalf;
+            case HALF_EVEN -> belowHalf - (quotient & 1);
+            case UNNECESSARY -> throw new NotVectorizableException();
+        };
+        return quotient + (sign & (direction >> (Long.SIZE - 1)));
+    }
+
+    private static long product(long left, long right) {
+        return checked(Math.multiplyExact(left, right));
+    }
+
+    private static long powerOfTen(long exponent) {
+        NotVectorizableException.unless(exponent < POWERS_OF_TEN.length);
+        return POWERS_OF_TEN[(int) exponent];
+    }
+
+    private static long checked(long unscaled) {
+        NotVectorizableException.unless(unscaled >= -MAX_UNSCALED && unscaled <= MAX_UNSCALED);
+        return unscaled;
+    }
+}

@@ -1,0 +1,142 @@
+package io.evenkeel.internal.exec.project;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Logical;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.lambda.Trace;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compiles the values of a {@link Trace} into a {@link VectorProgram}. A compiled value is a {@link RowForm} over its
+ * registers. Methods throw {@link NotVectorizableException} for a value that they cannot compile. Confined to the task's thread.
+ */
+final class ExpressionCompiler {
+    final VectorProgram program = new VectorProgram();
+    private final RowForm rows;
+    private final Dictionary literals;
+    private final Map<Expression, RowForm> compiled = new HashMap<>();
+
+    /** @param literals receives the constant strings */
+    ExpressionCompiler(RowForm rows, Dictionary literals) {
+        this.rows = rows;
+        this.literals = literals;
+    }
+
+    /** Returns the form of a value that is not null: a {@link Column} of primitives or strings, or a {@link Logical}. */
+    @CanIgnoreReturnValue
+    RowForm compile(Value value) {
+        if (value instanceof Expression expression) {
+            RowForm known = compiled.get(expression);
+            if (known == null) {
+                known = kernel(expression).orElseGet(() -> MemoizedCall.compile(this, expression));
+                compiled.put(expression, known);
+            }
+            return known;
+        } else if (value instanceof Value.Input input) {
+            RowForm form = load(find(input));
+            NotVectorizableException.unless(form.valueType() == Primitives.unbox(input.type()));
+            return form;
+        } else if (value instanceof Value.Widened widened) {
+            return NumberKernels.cast(program, (Column) compile(widened.source()), Primitives.unbox(widened.type()));
+        }
+        return constant(literal(value));
+    }
+
+    /** Compiles a value of one word, and returns its register. */
+    int word(Value value) {
+        RowForm form = compile(value);
+        return form instanceof Logical logical ? logical.first() : ((Column) form).number();
+    }
+
+    /** Compiles an expression if there is a kernel for its operation. */
+    Optional<RowForm> kernel(Expression expression) {
+        RowForm form = compiled.get(expression);
+        form = form != null ? form : NumberKernels.compile(this, expression);
+        form = form != null ? form : new DecimalKernels(this).compile(expression);
+        form = form != null ? form : new TimeKernels(this).compile(expression);
+        form = form != null ? form : Concatenation.compile(this, expression);
+        if (form != null) {
+            compiled.put(expression, form);
+        }
+        return Optional.ofNullable(form);
+    }
+
+    /** Returns the form of a part of the input over the columns of the batch. */
+    RowForm find(Value.Input input) {
+        RowForm form = rows;
+        for (String accessor : input.path()) {
+            form = form.part(accessor);
+            if (form == null) {
+                throw new NotVectorizableException();
+            }
+        }
+        return form;
+    }
+
+    /** Gathers a value of the batch without its null flags. */
+    RowForm load(RowForm form) {
+        if (form instanceof OrNull nullable) {
+            return load(nullable.form());
+        } else if (form instanceof Logical logical) {
+            if (logical.overflow() >= 0) {
+                program.require(program.load(logical.overflow()), 0, 0);
+            }
+            return logical(
+                    logical.valueType(),
+                    program.load(logical.first()),
+                    logical.second() < 0 ? -1 : program.load(logical.second()));
+        } else if (form instanceof Column column && (column.type().isPrimitive() || column.type() == String.class)) {
+            return new Column(program.load(column.number()), column.type());
+        }
+        throw new NotVectorizableException();
+    }
+
+    /** Returns the form of a logical type. The second register is ignored if it has one word. */
+    Logical logical(Class<?> type, int first, int second) {
+        LogicalType logical = LogicalType.of(type).orElseThrow(NotVectorizableException::new);
+        return Logical.of(
+                logical,
+                List.of(first, second, logical.hasOverflow() ? program.constant(0) : -1)
+                        .iterator()::next);
+    }
+
+    static boolean isLiteral(Value value) {
+        return value instanceof Value.Captured || value instanceof Value.Constant;
+    }
+
+    /** Returns the object of a constant, or its box. */
+    static Object literal(Value value) {
+        if (value instanceof Value.Captured captured) {
+            return captured.object();
+        } else if (value instanceof Value.Constant constant) {
+            PrimitiveKind kind = PrimitiveKind.of(constant.type());
+            return kind.boxed(
+                    kind == PrimitiveKind.BOOLEAN ? constant.number().longValue() : kind.word(constant.number()));
+        }
+        throw new NotVectorizableException();
+    }
+
+    private RowForm constant(Object value) {
+        Class<?> type = Primitives.unbox(value.getClass());
+        if (type.isPrimitive()) {
+            return new Column(program.constant(PrimitiveKind.of(type).word(value)), type);
+        } else if (type == String.class) {
+            return new Column(program.constant(literals.add(value), literals), type);
+        }
+        LogicalType logical = LogicalType.ofValue(value)
+                .filter(found -> found.fits(value))
+                .orElseThrow(NotVectorizableException::new);
+        return logical(logical.type(), program.constant(logical.first(value)), program.constant(logical.second(value)));
+    }
+}

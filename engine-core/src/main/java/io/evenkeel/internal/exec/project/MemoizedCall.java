@@ -1,0 +1,142 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Logical;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates nested JDK calls that have no kernel, such as {@code YearMonth.from(day).toString()}, by reflection and once
+ * for each combination of their inputs. The evaluation ends if the inputs hardly repeat. Confined to the task's thread.
+ */
+final class MemoizedCall {
+    @FunctionalInterface
+    private interface Operand {
+        Object get(Vector[] registers, int row) throws ReflectiveOperationException;
+    }
+
+    private final List<RowForm> inputs = new ArrayList<>();
+    private final Operand call;
+    private final Class<?> type;
+    private final @Nullable LogicalType logical;
+
+    /** The types of the vectors of the results, and their writers. */
+    private final List<Class<?>> stored;
+
+    private final List<VectorWriter> writers;
+    private Vector[] results = {};
+
+    private MemoizedCall(ExpressionCompiler compiler, Expression expression) {
+        this.call = invocation(compiler, expression, inputs);
+        this.type = Primitives.unbox(expression.type());
+        this.logical = LogicalType.of(type).orElse(null);
+        NotVectorizableException.unless(logical != null || type.isPrimitive() || type == String.class);
+        this.stored = logical == null ? List.of(type) : logical.words();
+        this.writers = stored.stream()
+                .map(column -> new VectorWriter(column, VectorWriter.Usage.FLAT, new ObjectSizes()))
+                .toList();
+    }
+
+    static RowForm compile(ExpressionCompiler compiler, Expression expression) {
+        return new MemoizedCall(compiler, expression).addSteps(compiler);
+    }
+
+    private RowForm addSteps(ExpressionCompiler compiler) {
+        MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
+        int first = compiler.program.add((registers, count) -> {
+            Vector[] found = memo.computeAll(registers, count);
+            if (found == null) {
+                throw new NotVectorizableException();
+            }
+            results = found;
+            return found[0];
+        });
+        return logical == null
+                ? new Column(first, type)
+                : compiler.logical(
+                        type, first, compiler.program.add((registers, count) -> results[results.length - 1]));
+    }
+
+    private static Operand invocation(ExpressionCompiler compiler, Expression expression, List<RowForm> inputs) {
+        Method method = expression.method();
+        if (method == null) {
+            throw new NotVectorizableException();
+        }
+        List<Operand> operands = new ArrayList<>();
+        expression.operands().forEach(value -> operands.add(operand(compiler, value, inputs)));
+        Operand receiver = Modifier.isStatic(method.getModifiers()) ? null : operands.remove(0);
+        return (registers, row) -> {
+            Object[] arguments = new Object[operands.size()];
+            for (int i = 0; i < arguments.length; i++) {
+                arguments[i] = operands.get(i).get(registers, row);
+            }
+            Object result = method.invoke(receiver == null ? null : receiver.get(registers, row), arguments);
+            NotVectorizableException.unless(result != null);
+            return result;
+        };
+    }
+
+    private static Operand operand(ExpressionCompiler compiler, Value value, List<RowForm> inputs) {
+        if (ExpressionCompiler.isLiteral(value)) {
+            Object constant = ExpressionCompiler.literal(value);
+            return (registers, row) -> constant;
+        } else if (value instanceof Expression nested && compiler.kernel(nested).isEmpty()) {
+            return invocation(compiler, nested, inputs);
+        }
+        RowForm form = compiler.compile(value);
+        inputs.add(form);
+        if (form instanceof Logical words) {
+            return (registers, row) -> words.type()
+                    .make(
+                            registers[words.first()].get(row),
+                            words.second() < 0 ? 0 : registers[words.second()].get(row));
+        }
+        int register = ((Column) form).number();
+        if (form.valueType() == String.class) {
+            return (registers, row) -> Objects.requireNonNull(registers[register].value(row));
+        }
+        PrimitiveKind kind = PrimitiveKind.of(form.valueType());
+        return (registers, row) -> kind.boxed(registers[register].get(row));
+    }
+
+    private Vector @Nullable [] compute(Vector[] registers, int rows, int[] positions, int count) {
+        writers.forEach(writer -> writer.nextBatch(rows));
+        try {
+            for (int i = 0; i < count; i++) {
+                store(call.get(registers, positions[i]), positions[i]);
+            }
+        } catch (ReflectiveOperationException e) {
+            return null;
+        }
+        return writers.stream().map(VectorWriter::vector).toArray(Vector[]::new);
+    }
+
+    private void store(Object result, int row) {
+        VectorWriter first = writers.get(0);
+        if (logical != null) {
+            NotVectorizableException.unless(logical.fits(result));
+            first.setWord(row, logical.first(result));
+            if (writers.size() > 1) {
+                writers.get(1).setWord(row, logical.second(result));
+            }
+        } else if (type.isPrimitive()) {
+            first.setWord(row, PrimitiveKind.of(type).word(result));
+        } else {
+            first.set(row, result);
+            NotVectorizableException.unless(first.dictionary().isUtf8());
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.record.Primitives;
+import java.util.List;
+import java.util.function.LongBinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles arithmetic, comparisons and conversions of {@code int}, {@code long} and {@code double}. Stateless. */
+final class NumberKernels {
+    private NumberKernels() {}
+
+    /** Returns null if it is no such operation. */
+    static @Nullable RowForm compile(ExpressionCompiler compiler, Expression expression) {
+        List<Value> operands = expression.operands();
+        if (expression.name().equals(Expression.CAST)) {
+            return cast(
+                    compiler.program, (Column) compiler.compile(operands.get(0)), Primitives.unbox(expression.type()));
+        }
+        LongBinaryOperator operation = operation(expression.signature());
+        return operation == null
+                ? null
+                : new Column(
+                        compiler.program.map(
+                                compiler.word(operands.get(0)),
+                                compiler.word(operands.get(operands.size() - 1)),
+                                operation),
+                        expression.type());
+    }
+
+    static Column cast(VectorProgram program, Column value, Class<?> type) {
+        if (value.type() == type || (type != double.class && Primitives.widens(value.type(), type))) {
+            return new Column(value.number(), type);
+        }
+        LongBinaryOperator conversion = switch (value.type() + " to " + type) {
+            case "long to int" -> (word, unused) -> (int) word;
+            case "int to double", "long to double" -> (word, unused) -> bits((double) word);
+            case "double to int" -> (word, unused) -> (int) real(word);
+            case "double to long" -> (word, unused) -> (long) real(word);
+            default -> throw new NotVectorizableException();
+        };
+        return new Column(program.map(value.number(), value.number(), conversion), type);
+    }
+
+    private static @Nullable LongBinaryOperator operation(String signature) {
+        return switch (signature) {
+            case "+(int,int)" -> (left, right) -> (int) (left + right);
+            case "-(int,int)" -> (left, right) -> (int) (left - right);
+            case "*(int,int)" -> (left, right) -> (int) (left * right);
+            case "/(int,int)" -> (left, right) -> (int) left / (int) right;
+            case "%(int,int)" -> (left, right) -> (int) left % (int) right;
+            case "+(long,long)" -> Long::sum;
+            case "-(long,long)" -> (left, right) -> left - right;
+            case "*(long,long)" -> (left, right) -> left * right;
+            case "/(long,long)" -> (left, right) -> left / right;
+            case "%(long,long)" -> (left, right) -> left % right;
+            case "+(double,double)" -> (left, right) -> bits(real(left) + real(right));
+            case "-(double,double)" -> (left, right) -> bits(real(left) - real(right));
+            case "*(double,double)" -> (left, right) -> bits(real(left) * real(right));
+            case "/(double,double)" -> (left, right) -> bits(real(left) / real(right));
+            case "cmpg(int,int)", "cmpg(long,long)" -> Long::compare;
+            case "cmpg(double,double)" ->
+                (left, right) -> real(left) < real(right) ? -1 : real(left) == real(right) ? 0 : 1;
+            case "cmpl(double,double)" ->
+                (left, right) -> real(left) > real(right) ? 1 : real(left) == real(right) ? 0 : -1;
+            case "Math.min(int,int)", "Math.min(long,long)" -> Math::min;
+            case "Math.max(int,int)", "Math.max(long,long)" -> Math::max;
+            case "Math.round(double)" -> (word, unused) -> Math.round(real(word));
+            default -> null;
+        };
+    }
+
+    private static double real(long word) {
+        return Double.longBitsToDouble(word);
+    }
+
+    private static long bits(double number) {
+        return Double.doubleToRawLongBits(number);
+    }
+}

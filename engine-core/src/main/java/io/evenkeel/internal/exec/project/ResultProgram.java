@@ -1,0 +1,123 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
+import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.Trace;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Arrays;
+import java.util.List;
+
+/** Computes the new columns of a function for the rows that take one path through it. Confined to the task's thread. */
+final class ResultProgram {
+    private final ExpressionCompiler compiler;
+    private final int firstColumn;
+
+    /** The register of each new column. */
+    private final int[] outputs;
+
+    private final int one;
+
+    ResultProgram(ExpressionCompiler compiler, Trace trace, ComputedColumns computed) {
+        this.compiler = compiler;
+        this.firstColumn = computed.firstColumn();
+        this.outputs = new int[computed.types().size()];
+        Arrays.fill(outputs, compiler.program.constant(0));
+        this.one = compiler.program.constant(1);
+        Value result = trace.result();
+        if (result == null) {
+            throw new NotVectorizableException();
+        }
+        assign(result, computed.rows().form());
+        List<InputShape> tested =
+                trace.tests().stream().flatMap(BranchProgram::operands).toList();
+        trace.roots().stream().filter(root -> !tested.contains(root)).forEach(compiler::compile);
+    }
+
+    /** Returns the new columns of only the rows at some positions. They are valid until the next call. */
+    Vector[] run(Vector[] columns, int[] positions, int count) {
+        Vector[] registers = compiler.program.run(columns, positions, count);
+        Vector[] results = new Vector[outputs.length];
+        for (int i = 0; i < results.length; i++) {
+            results[i] = registers[outputs[i]];
+        }
+        return results;
+    }
+
+    private boolean isCopied(RowForm target) {
+        return target.columns().length() <= firstColumn;
+    }
+
+    private void assign(Value value, RowForm target) {
+        if (isCopied(target)) {
+            return;
+        }
+        if (value == Value.Special.NULL) {
+            NotVectorizableException.unless(target.isNullable());
+        } else if (value instanceof Value.Selected some) {
+            assign(some.value(), target);
+        } else if (value instanceof Value.Input input) {
+            copy(compiler.find(input), one, target);
+        } else if (target instanceof OrNull nullable) {
+            NotVectorizableException.unless(value instanceof Value.Struct || !isCopied(nullable.form()));
+            outputs[nullable.number() - firstColumn] = one;
+            assign(value, nullable.form());
+        } else if (value instanceof Value.Struct struct
+                && target instanceof Struct
+                && struct.type() == target.valueType()) {
+            for (int i = 0; i < struct.parts().size(); i++) {
+                assign(struct.parts().get(i), target.parts().get(i));
+            }
+        } else {
+            store(compiler.compile(value), one, target);
+        }
+    }
+
+    /** Copies a part of the input, which is null where the register {@code isPresent} is 0. */
+    private void copy(RowForm source, int isPresent, RowForm target) {
+        if (isCopied(target)) {
+            return;
+        }
+        if (source instanceof RowForm.Unread) {
+            NotVectorizableException.unless(target.isNullable() || target instanceof Column);
+        } else if (source instanceof OrNull nullable) {
+            int flag = compiler.program.load(nullable.number());
+            if (!target.isNullable()) {
+                compiler.program.require(flag, 1, 1);
+            }
+            copy(nullable.form(), masked(flag, isPresent), target);
+        } else if (target instanceof OrNull nullable) {
+            NotVectorizableException.unless(!source.isNullable());
+            outputs[nullable.number() - firstColumn] = isPresent;
+            copy(source, isPresent, nullable.form());
+        } else if (source instanceof Struct && target instanceof Struct && source.valueType() == target.valueType()) {
+            for (int i = 0; i < source.parts().size(); i++) {
+                copy(source.parts().get(i), isPresent, target.parts().get(i));
+            }
+        } else {
+            store(compiler.load(source), isPresent, target);
+        }
+    }
+
+    private void store(RowForm registers, int isPresent, RowForm target) {
+        NotVectorizableException.unless(
+                registers.getClass() == target.getClass() && registers.valueType() == target.valueType());
+        if (registers instanceof Column register) {
+            outputs[((Column) target).number() - firstColumn] = masked(register.number(), isPresent);
+        }
+        for (int i = 0; i < registers.parts().size(); i++) {
+            store(registers.parts().get(i), isPresent, target.parts().get(i));
+        }
+    }
+
+    /** The words of a null are 0. */
+    private int masked(int register, int isPresent) {
+        return isPresent == one
+                ? register
+                : compiler.program.mapUnless(register, isPresent, 1, (word, flag) -> word & -flag);
+    }
+}

@@ -1,0 +1,124 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Logical;
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneRules;
+import java.util.List;
+import java.util.function.LongBinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles the methods of timestamps into arithmetic on their words. Most methods of dates need no kernel, since dates
+ * repeat: see {@link MemoizedCall}. Confined to the task's thread.
+ */
+final class TimeKernels {
+    private static final long DAY_SECONDS = 86_400;
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    /** About 35,000 years, within which no method overflows. */
+    private static final long MAX_SECONDS = 1L << 40;
+
+    private final ExpressionCompiler compiler;
+    private final VectorProgram program;
+
+    TimeKernels(ExpressionCompiler compiler) {
+        this.compiler = compiler;
+        this.program = compiler.program;
+    }
+
+    /** Returns null if it is no such operation. */
+    @Nullable
+    RowForm compile(Expression expression) {
+        List<Value> of = expression.operands();
+        return switch (expression.signature()) {
+            case "Instant.getEpochSecond(Instant)", "LocalDate.toEpochDay(LocalDate)" ->
+                new Column(compiler.word(of.get(0)), long.class);
+            case "Instant.toEpochMilli(Instant)" ->
+                new Column(
+                        ofWords(of.get(0), (seconds, nanos) -> 1_000 * checked(seconds) + nanos / 1_000_000),
+                        long.class);
+            case "Instant.truncatedTo(Instant,ChronoUnit)" ->
+                truncated(of.get(0), (ChronoUnit) ExpressionCompiler.literal(of.get(1)));
+            case "LocalDate.ofInstant(Instant,ZoneId)" -> date(day(localSeconds(of)));
+            case "LocalDateTime.ofInstant(Instant,ZoneId)" ->
+                localTime(localSeconds(of), (Logical) compiler.compile(of.get(0)));
+            case "LocalDateTime.toLocalDate(LocalDateTime)" -> date(compiler.word(of.get(0)));
+            case "LocalDateTime.getHour(LocalDateTime)" ->
+                new Column(ofWords(of.get(0), (day, nanos) -> nanos / (3_600 * SECOND_NANOS)), int.class);
+            case "LocalDateTime.getMinute(LocalDateTime)" ->
+                new Column(ofWords(of.get(0), (day, nanos) -> nanos / (60 * SECOND_NANOS) % 60), int.class);
+            case "ChronoUnit.between(ChronoUnit,LocalDate,LocalDate)" ->
+                of.get(0).equals(new Value.Captured(ChronoUnit.DAYS))
+                        ? new Column(
+                                program.map(
+                                        compiler.word(of.get(1)), compiler.word(of.get(2)), (from, to) -> to - from),
+                                long.class)
+                        : null;
+            default -> null;
+        };
+    }
+
+    private int ofWords(Value timestamp, LongBinaryOperator operation) {
+        Logical words = (Logical) compiler.compile(timestamp);
+        return program.map(words.first(), words.second(), operation);
+    }
+
+    /** Each unit has a function of its own, because a division by a constant is much faster. */
+    private Logical truncated(Value instant, ChronoUnit unit) {
+        LongBinaryOperator start = switch (unit) {
+            case SECONDS -> (seconds, nanos) -> seconds;
+            case MINUTES -> (seconds, nanos) -> seconds - Math.floorMod(seconds, 60L);
+            case HOURS -> (seconds, nanos) -> seconds - Math.floorMod(seconds, 3_600L);
+            case DAYS -> (seconds, nanos) -> seconds - Math.floorMod(seconds, DAY_SECONDS);
+            default -> throw new NotVectorizableException();
+        };
+        return compiler.logical(Instant.class, ofWords(instant, start), program.constant(0));
+    }
+
+    /** Returns the seconds from the local midnight of 1970-01-01 to an instant in a constant zone. */
+    private int localSeconds(List<Value> instantAndZone) {
+        int seconds = compiler.word(instantAndZone.get(0));
+        ZoneId zone = (ZoneId) ExpressionCompiler.literal(instantAndZone.get(1));
+        if (zone instanceof ZoneOffset fixed) {
+            return program.mapWith(seconds, fixed.getTotalSeconds(), (second, offset) -> checked(second) + offset);
+        }
+        ZoneRules rules = zone.getRules();
+        return program.map(
+                seconds,
+                seconds,
+                (second, unused) -> checked(second)
+                        + rules.getOffset(Instant.ofEpochSecond(second)).getTotalSeconds());
+    }
+
+    private int day(int seconds) {
+        return program.map(seconds, seconds, (second, unused) -> Math.floorDiv(second, DAY_SECONDS));
+    }
+
+    private Logical date(int day) {
+        return compiler.logical(LocalDate.class, day, -1);
+    }
+
+    private Logical localTime(int seconds, Logical instant) {
+        return compiler.logical(
+                LocalDateTime.class,
+                day(seconds),
+                program.map(
+                        seconds,
+                        instant.second(),
+                        (second, nanos) -> Math.floorMod(second, DAY_SECONDS) * SECOND_NANOS + nanos));
+    }
+
+    private static long checked(long seconds) {
+        NotVectorizableException.unless(seconds >= -MAX_SECONDS && seconds <= MAX_SECONDS);
+        return seconds;
+    }
+}

@@ -1,0 +1,123 @@
+package io.evenkeel.internal.exec.project;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongBinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sequence of steps on selected rows of a batch. Each step fills a numbered register, which is a vector of only these
+ * rows. A step on constant vectors runs once per batch, so null flags and decimal scales usually cost nothing. Confined
+ * to the task's thread.
+ */
+final class VectorProgram {
+    /** Bounds the memory, and the passes over the rows. */
+    private static final int MAX_REGISTERS = 192;
+
+    /** Computes one register from earlier ones. It may return one of them. */
+    @FunctionalInterface
+    interface Step {
+        Vector run(Vector[] registers, int count);
+    }
+
+    private final List<Step> steps = new ArrayList<>();
+    private final Map<Integer, Integer> loaded = new HashMap<>();
+    private Vector[] registers = {};
+    private Vector[] columns = {};
+    private int[] positions = {};
+
+    /** Appends a step, and returns its register, as the following methods do. */
+    @CanIgnoreReturnValue
+    int add(Step step) {
+        NotVectorizableException.unless(steps.size() < MAX_REGISTERS);
+        steps.add(step);
+        return steps.size() - 1;
+    }
+
+    /** Gathers a column of the batch. */
+    int load(int column) {
+        return loaded.computeIfAbsent(column, unused -> {
+            Vector own = new Vector();
+            return add((earlier, count) -> {
+                own.pick(columns[column], positions, 0, count);
+                own.settle(count);
+                return own;
+            });
+        });
+    }
+
+    int constant(long word) {
+        return constant(word, null);
+    }
+
+    int constant(long word, @Nullable Dictionary values) {
+        Vector own = new Vector();
+        own.use(values);
+        own.fill(word);
+        return add((earlier, count) -> own);
+    }
+
+    /** Applies an operation to the words of two registers. */
+    @CanIgnoreReturnValue
+    int map(int left, int right, LongBinaryOperator operation) {
+        Vector own = new Vector();
+        return add((earlier, count) -> apply(earlier[left], earlier[right], operation, count, own));
+    }
+
+    /** Applies an operation to the words of a register and a constant. */
+    @CanIgnoreReturnValue
+    int mapWith(int left, long right, LongBinaryOperator operation) {
+        return map(left, constant(right), operation);
+    }
+
+    /** Works like {@link #map} for an operation that returns its left operand if the right one is {@code neutral}. Ids stay ids. */
+    int mapUnless(int left, int right, long neutral, LongBinaryOperator operation) {
+        Vector own = new Vector();
+        return add((earlier, count) -> {
+            if (earlier[right].isConstant() && earlier[right].get(0) == neutral) {
+                return earlier[left];
+            }
+            own.use(earlier[left].dictionary());
+            return apply(earlier[left], earlier[right], operation, count, own);
+        });
+    }
+
+    /** Ends the evaluation unless all words of a register are between two bounds, inclusive. */
+    void require(int register, long min, long max) {
+        map(register, register, (word, unused) -> {
+            NotVectorizableException.unless(word >= min && word <= max);
+            return 0;
+        });
+    }
+
+    /** Returns the registers for the rows at one or more positions. They are valid until the next call. */
+    Vector[] run(Vector[] batch, int[] selected, int count) {
+        columns = batch;
+        positions = selected;
+        registers = registers.length == steps.size() ? registers : new Vector[steps.size()];
+        for (int i = 0; i < registers.length; i++) {
+            registers[i] = steps.get(i).run(registers, count);
+        }
+        return registers;
+    }
+
+    private static Vector apply(Vector left, Vector right, LongBinaryOperator operation, int count, Vector into) {
+        if (left.isConstant() && right.isConstant()) {
+            into.fill(operation.applyAsLong(left.get(0), right.get(0)));
+        } else {
+            loop(left.words(count), right.words(count), operation, count, into.open(count));
+        }
+        return into;
+    }
+
+    private static void loop(long[] left, long[] right, LongBinaryOperator operation, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = operation.applyAsLong(left[row], right[row]);
+        }
+    }
+}

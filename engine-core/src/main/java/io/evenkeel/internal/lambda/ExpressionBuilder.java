@@ -1,0 +1,180 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.record.Primitives;
+import java.lang.invoke.StringConcatFactory;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+
+/**
+ * Turns the operators and pure JDK calls of a traced {@link ExecutionPath} into expressions. Each method returns null if
+ * it cannot, and the instruction is then analysed as usual. Confined to one thread.
+ */
+final class ExpressionBuilder {
+    private static final int MAX_WEIGHT = 64;
+
+    /** The operators from {@code IADD} on, each of which has four opcodes. */
+    private static final List<String> ARITHMETIC = List.of("+", "-", "*", "/", "%");
+
+    private static final Set<String> DATE_GETTERS =
+            Set.of("getYear", "getMonth", "getMonthValue", "getDayOfMonth", "getDayOfYear", "getDayOfWeek");
+    private static final Set<String> TIME_GETTERS = Set.of("toLocalDate", "getHour", "getMinute");
+
+    /** In a recipe of {@code StringConcatFactory}, the place of an argument and of a further constant. */
+    private static final String ARGUMENT = "\1";
+
+    private static final String CONSTANT = "\2";
+
+    private final ExecutionPath path;
+    private final Set<Expression> roots = new LinkedHashSet<>();
+
+    ExpressionBuilder(ExecutionPath path) {
+        this.path = path;
+    }
+
+    /** Returns the expressions so far that are no operand of another one. */
+    List<Expression> roots() {
+        return List.copyOf(roots);
+    }
+
+    @Nullable
+    Value operator(String name, Class<?> type, Value... operands) {
+        return expression(name, null, List.of(operands), type);
+    }
+
+    /** Interprets a binary instruction. */
+    @Nullable
+    Value arithmetic(int opcode, Value left, Value right) {
+        return opcode >= Opcodes.IADD && opcode <= Opcodes.DREM
+                ? operator(ARITHMETIC.get((opcode - Opcodes.IADD) / 4), Primitives.onStack(left.type()), left, right)
+                : null;
+    }
+
+    @Nullable
+    Value call(Method method, List<Value> arguments) {
+        Class<?> owner = method.getDeclaringClass();
+        if (!ClassFiles.isJdk(owner)
+                || isBoxing(method)
+                || method.getReturnType() == void.class
+                || !JdkCalls.isImmutable(method.getReturnType())
+                || !JdkCalls.isPure(method, arguments)) {
+            return null;
+        }
+        String name = owner.getSimpleName() + '.' + method.getName();
+        Value simpler = arguments.size() == 1 ? ofLocalTime(name, method.getName(), arguments.get(0)) : null;
+        return simpler != null ? simpler : expression(name, method, arguments, method.getReturnType());
+    }
+
+    private static boolean isBoxing(Method method) {
+        return Primitives.unbox(method.getDeclaringClass()).isPrimitive()
+                && (method.getName().endsWith("Value")
+                        || (method.getName().equals("valueOf") && method.getParameterTypes()[0].isPrimitive()));
+    }
+
+    /** Reads a field of a timestamp from its local time, or from its date, of which there are few. */
+    private @Nullable Value ofLocalTime(String call, String getter, Value timestamp) {
+        boolean isMonth = call.equals("YearMonth.from");
+        boolean isOfDate = isMonth || DATE_GETTERS.contains(getter);
+        if (timestamp instanceof Expression zoned
+                && (isOfDate || TIME_GETTERS.contains(getter))
+                && (zoned.name().equals("Instant.atZone") || zoned.name().equals("Instant.atOffset"))) {
+            Value local = call(method(LocalDateTime.class, "ofInstant", Instant.class, ZoneId.class), zoned.operands());
+            if (local == null) {
+                return null;
+            }
+            roots.remove(zoned); // it fails exactly if the local time does
+            return isOfDate
+                    ? ofLocalTime(call, getter, local)
+                    : call(method(LocalDateTime.class, getter), List.of(local));
+        }
+        Value date = isOfDate && timestamp.type() == LocalDateTime.class
+                ? call(method(LocalDateTime.class, "toLocalDate"), List.of(timestamp))
+                : null;
+        return date == null
+                ? null
+                : call(
+                        isMonth
+                                ? method(YearMonth.class, getter, TemporalAccessor.class)
+                                : method(LocalDate.class, getter),
+                        List.of(date));
+    }
+
+    /** Interprets the {@code +} of strings. */
+    @Nullable
+    Value concatenation(InvokeDynamicInsnNode call, List<Class<?>> declared, List<Value> arguments) {
+        if (!call.bsm.getOwner().equals(Type.getInternalName(StringConcatFactory.class))
+                || call.bsmArgs.length == 0
+                || !(call.bsmArgs[0] instanceof String recipe)
+                || recipe.contains(CONSTANT)) {
+            return null;
+        }
+        String[] literals = recipe.split(ARGUMENT, -1);
+        List<Value> parts = new ArrayList<>();
+        for (int i = 0; i < literals.length; i++) {
+            if (!literals[i].isEmpty()) {
+                parts.add(new Captured(literals[i]));
+            }
+            if (i < arguments.size()) {
+                Value text = asString(arguments.get(i), declared.get(i));
+                if (text == null) {
+                    return null;
+                }
+                parts.add(text);
+            }
+        }
+        return expression(Expression.CONCAT, null, parts, String.class);
+    }
+
+    private @Nullable Value asString(Value value, Class<?> declared) {
+        if (declared.isPrimitive()) {
+            return declared == value.type() && declared == Primitives.onStack(declared)
+                    ? call(method(String.class, "valueOf", declared), List.of(value))
+                    : null;
+        } else if (path.shapeOf(value) != null && path.findings.isNullable(value)) {
+            return new Captured("null");
+        }
+        return value.type() == String.class
+                ? value
+                : call(method(String.class, "valueOf", Object.class), List.of(value));
+    }
+
+    private @Nullable Value expression(String name, @Nullable Method method, List<Value> operands, Class<?> type) {
+        Expression result = new Expression(name, method, operands, type);
+        if (result.weight() > MAX_WEIGHT || !operands.stream().allMatch(this::isOperand)) {
+            return null;
+        }
+        operands.forEach(roots::remove);
+        roots.add(result);
+        return result;
+    }
+
+    private boolean isOperand(Value value) {
+        return JdkCalls.isImmutable(value.type())
+                && (value instanceof Value.Constant
+                        || value instanceof Captured
+                        || (path.shapeOf(value) != null && !path.findings.isNullable(value)));
+    }
+
+    private static Method method(Class<?> owner, String name, Class<?>... parameters) {
+        try {
+            return owner.getMethod(name, parameters);
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError("the JDK lacks " + owner.getName() + '.' + name, e);
+        }
+    }
+}

@@ -1,0 +1,339 @@
+package io.evenkeel.internal.exec.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A function that is evaluated on vectors returns what calling it does, or gives up. */
+@SuppressWarnings("NullAway") // components may be null
+final class VectorizedFunctionTest {
+    private static final BigDecimal RATE = new BigDecimal("0.19");
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+    enum Size {
+        SMALL,
+        LARGE
+    }
+
+    record Version(long id, String note, BigDecimal amount, Instant time, Integer rank) {}
+
+    record Sale(
+            int quantity,
+            long id,
+            double weight,
+            boolean isPaid,
+            BigDecimal price,
+            BigDecimal discount,
+            Instant time,
+            LocalDate day,
+            String shop,
+            String code,
+            Version old,
+            Version changed) {}
+
+    private static final class Broken {
+        static final BigDecimal RATE = new BigDecimal("none".trim());
+    }
+
+    private static Version version(Random random) {
+        return new Version(
+                random.nextLong(),
+                random.nextInt(4) == 0 ? null : "é" + random.nextInt(),
+                random.nextInt(4) == 0 ? null : BigDecimal.valueOf(random.nextInt(), 2),
+                Instant.ofEpochMilli(random.nextInt()),
+                random.nextBoolean() ? null : random.nextInt());
+    }
+
+    private static List<Sale> sales(long seed) {
+        Random random = new Random(seed);
+        double[] weights = {0.0, -0.0, Double.NaN, 2.5, -1e300, Double.POSITIVE_INFINITY};
+        return IntStream.range(0, 1_500)
+                .mapToObj(row -> new Sale(
+                        random.nextInt(19) - 9,
+                        random.nextLong(),
+                        weights[random.nextInt(weights.length)],
+                        random.nextBoolean(),
+                        BigDecimal.valueOf(5L * random.nextInt(-2_000, 2_000), row < 700 ? 2 : random.nextInt(4)),
+                        random.nextInt(3) == 0
+                                ? null
+                                : BigDecimal.valueOf(random.nextInt(1, 9) * (random.nextBoolean() ? 1L : -1L), 1),
+                        Instant.ofEpochSecond(random.nextInt(), random.nextInt(1_000_000_000)),
+                        LocalDate.ofEpochDay(20_000L + random.nextInt(400)),
+                        random.nextInt(9) == 0 ? null : "shöp" + random.nextInt(9),
+                        "c" + random.nextLong(),
+                        version(random),
+                        random.nextBoolean() ? null : version(random)))
+                .toList();
+    }
+
+    private static ColumnRows columns(List<?> rows) {
+        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+        rows.forEach(builder::add);
+        return new BatchView(builder.rowType()).of(builder.build());
+    }
+
+    /** Compares the results for several selections of the rows, and returns whether all were vectorised. */
+    private static <T> boolean isVectorized(List<T> input, SerializableFunction<T, ?> typed) throws Exception {
+        return isVectorized(input, columns(input), typed);
+    }
+
+    private static <T> boolean isVectorized(List<T> input, ColumnRows rows, SerializableFunction<T, ?> typed)
+            throws Exception {
+        SerializableFunction<Object, Object> function = Projections.untyped(typed);
+        ComputedColumns computed =
+                rows.records().computed(function, rows.columns().length).orElseThrow();
+        VectorizedFunction vectorized = new VectorizedFunction(
+                rows.records().form(),
+                function,
+                computed,
+                (columns, size, positions, count) ->
+                        computed.compute(columns, size, positions, count, computed.newWriters()));
+        for (IntPredicate selection : List.<IntPredicate>of(
+                row -> row < 700, row -> row % 3 == 1, row -> false, row -> row == 5, row -> true)) {
+            int[] positions = IntStream.range(0, rows.size()).filter(selection).toArray();
+            Vector[] added = vectorized.compute(rows.columns(), rows.size(), positions, positions.length);
+            if (added == null) {
+                return false;
+            }
+            Vector[] all = Stream.of(rows.columns(), added).flatMap(Stream::of).toArray(Vector[]::new);
+            List<Object> expected = new ArrayList<>();
+            for (int row : positions) {
+                expected.add(typed.apply(input.get(row)));
+            }
+            assertThat(IntStream.of(positions)
+                            .mapToObj(row -> computed.rows().row(all, row))
+                            .toList())
+                    .isEqualTo(expected);
+        }
+        return true;
+    }
+
+    private static void assertVectorized(List<SerializableFunction<Sale, ?>> functions) {
+        Seeds.each("VectorizedFunctionTest", 1, seed -> {
+            List<Sale> sales = sales(seed);
+            ColumnRows rows = columns(sales);
+            for (SerializableFunction<Sale, ?> function : functions) {
+                assertThat(isVectorized(sales, rows, function))
+                        .as("function %d", functions.indexOf(function))
+                        .isTrue();
+            }
+        });
+    }
+
+    private static BigDecimal net(Sale sale) {
+        BigDecimal gross = sale.price().multiply(BigDecimal.valueOf(sale.quantity()));
+        return sale.discount() == null ? gross : gross.subtract(sale.discount());
+    }
+
+    @Test
+    void decimalsKeepTheirValuesAndScales() {
+        assertVectorized(List.of(
+                VectorizedFunctionTest::net,
+                sale -> net(sale).multiply(RATE).add(BigDecimal.TEN).negate(),
+                sale -> Pair.of(sale.price().abs(), BigDecimal.valueOf(sale.quantity(), 3)),
+                sale -> Pair.of(sale.price().movePointRight(2), sale.price().movePointLeft(sale.quantity())),
+                sale -> Pair.of(sale.price().longValue(), net(sale).doubleValue()),
+                sale -> sale.price().compareTo(net(sale)),
+                sale -> sale.price().setScale(5)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNNECESSARY")
+    void decimalsAreRounded(RoundingMode mode) {
+        assertVectorized(List.of(
+                sale -> sale.price().setScale(1, mode),
+                sale -> sale.discount() == null ? null : sale.price().divide(sale.discount(), 1, mode)));
+    }
+
+    @Test
+    void numbersWrapAroundAndCompareAsInJava() {
+        assertVectorized(List.of(
+                sale -> (int) sale.id() * 31 + sale.quantity() / 2 - sale.quantity() % 4,
+                sale -> sale.id() * sale.quantity() - sale.id() / 7 + Math.max(sale.id() % 5, 0),
+                sale -> Pair.of((long) (sale.weight() * sale.quantity()), (int) (sale.weight() / 2 + 1)),
+                sale -> sale.weight() < sale.quantity() ? 1 : sale.weight() >= sale.quantity() ? 2 : 3,
+                sale -> sale.old().rank() == null ? -1L : sale.old().rank() + 1L));
+    }
+
+    @Test
+    void timestampsAreSplitInAnyZone() {
+        assertVectorized(List.of(
+                sale -> LocalDate.ofInstant(sale.time(), ZoneOffset.UTC),
+                sale -> LocalDateTime.ofInstant(sale.time(), BERLIN),
+                sale -> sale.time().atZone(ZoneId.of("Asia/Kathmandu")).toLocalDate(),
+                sale -> Pair.of(
+                        sale.time().atZone(BERLIN).getHour(),
+                        sale.time().atOffset(ZoneOffset.ofHoursMinutes(-3, -30)).getMinute()),
+                sale -> Pair.of(
+                        sale.time().truncatedTo(ChronoUnit.HOURS), sale.time().truncatedTo(ChronoUnit.DAYS)),
+                sale -> sale.time().toEpochMilli() - sale.time().getEpochSecond(),
+                sale -> sale.time().getEpochSecond() < 0
+                        ? null
+                        : sale.time().atZone(BERLIN).getDayOfWeek(),
+                sale -> ChronoUnit.DAYS.between(LocalDate.of(2025, 1, 1), sale.day())));
+    }
+
+    @Test
+    void callsOnDatesAreMemoizedWithinLargerExpressions() {
+        assertVectorized(List.of(
+                sale -> Pair.of(YearMonth.from(sale.day()).toString(), net(sale)),
+                sale -> sale.day().plusMonths(1).getMonthValue() + sale.id(),
+                sale -> sale.day().isLeapYear() ? sale.day().atStartOfDay() : null,
+                sale -> sale.code().concat("/").concat(sale.day().toString())));
+    }
+
+    @Test
+    void branchesChooseBetweenColumnsConstantsAndRecords() {
+        assertVectorized(List.of(
+                sale -> sale.changed() == null ? sale.old() : sale.changed(),
+                sale -> sale.isPaid()
+                        ? sale.old()
+                        : new Version(sale.id(), sale.shop(), sale.discount(), null, sale.quantity()),
+                sale -> sale.shop() == null ? "none" : sale.shop(),
+                sale -> net(sale).compareTo(BigDecimal.TEN) > 0
+                        ? "large"
+                        : sale.code().endsWith("1") ? "odd" : null,
+                sale -> sale.time().isAfter(sale.old().time()) ? Size.LARGE : Size.SMALL,
+                sale -> sale.quantity() == 0 ? 0 : 100 / sale.quantity()));
+    }
+
+    @Test
+    void itGivesUpWhereTheFunctionFailsOrItsResultsDoNotFit() throws Exception {
+        List<SerializableFunction<Sale, ?>> functions = List.of(
+                sale -> sale.price().add(sale.discount()),
+                sale -> 100 / sale.quantity(),
+                sale -> Pair.of(100 / sale.quantity(), net(sale)).value(),
+                sale -> sale.price().setScale(0),
+                sale -> BigDecimal.valueOf(sale.id()),
+                sale -> sale.price().movePointRight(17),
+                sale -> sale.price().setScale(-1, RoundingMode.UP),
+                sale -> sale.day().withDayOfMonth(31),
+                sale -> sale.code().substring(1),
+                sale -> sale.code().concat("\uD83D").concat("\uDE00"),
+                sale -> sale.isPaid() ? sale.old() : sale.changed());
+        List<Sale> sales = sales(1);
+        for (SerializableFunction<Sale, ?> function : functions) {
+            assertThat(isVectorized(sales, function))
+                    .as("function %d", functions.indexOf(function))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aClassIsInitializedOnlyIfARowReachesIt() throws Exception {
+        assertVectorized(List.of(
+                sale -> sale.quantity() < 99 ? net(sale) : Broken.RATE,
+                sale -> sale.quantity() > 99 ? Broken.RATE : net(sale)));
+        assertThatThrownBy(() -> isVectorized(sales(1), sale -> sale.quantity() > 5 ? Broken.RATE : net(sale)))
+                .isInstanceOf(ExceptionInInitializerError.class);
+    }
+
+    @Test
+    void theGettersOfRowsReadTheirColumns() throws Exception {
+        Schema schema = Schema.of(List.of(
+                new Schema.Column("price", ColumnType.decimal(9, 3)),
+                new Schema.Column("units", ColumnType.of(Integer.class))));
+        List<Row> rows = sales(2).stream()
+                .map(sale -> Row.of(schema, sale.discount(), sale.quantity()))
+                .toList();
+
+        assertThat(isVectorized(rows, row -> row.get("price", BigDecimal.class)))
+                .isTrue();
+        assertThat(isVectorized(
+                        rows,
+                        row -> row.getDecimal("price") == null
+                                ? BigDecimal.ZERO
+                                : row.getDecimal("price").multiply(BigDecimal.valueOf(row.getInt("units")))))
+                .isTrue();
+    }
+
+    /** The tests are compiled without {@code invokedynamic} for strings, unlike most programs. */
+    @Test
+    @SuppressWarnings("unchecked") // as the source declares it
+    void thePlusOfStringsJoinsTheirBytes(@TempDir Path directory) throws Exception {
+        Path source = Files.writeString(directory.resolve("Label.java"), """
+        import io.evenkeel.function.SerializableFunction;
+        import io.evenkeel.record.Pair;
+        import java.time.LocalDate;
+        public record Label() implements SerializableFunction<Pair<String, LocalDate>, String> {
+            public String apply(Pair<String, LocalDate> row) {
+                return "<" + row.key() + row.value() + '|' + (row.value().getMonthValue() + 2) / 3;
+            }
+        }
+        """);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
+                .isZero();
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
+            var label = (SerializableFunction<Pair<String, LocalDate>, String>)
+                    loader.loadClass("Label").getConstructor().newInstance();
+
+            assertThat(isVectorized(
+                            sales(3).stream()
+                                    .map(sale -> Pair.of(sale.shop(), sale.day()))
+                                    .toList(),
+                            label))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aFilterOnAnExpressionBecomesASelectionOfTheRowsThatEarlierOnesLeave() throws Exception {
+        List<Sale> sales = sales(4);
+        ColumnRows rows = columns(sales);
+        SerializablePredicate<Object> first = row -> ((Sale) row).discount() != null;
+        SerializablePredicate<Object> second =
+                row -> ((Sale) row).price().multiply(((Sale) row).discount()).compareTo(RATE) > 0;
+        List<Object> expected = new ArrayList<>();
+        for (Sale sale : sales) {
+            if (first.test(sale) && second.test(sale)) {
+                expected.add(sale);
+            }
+        }
+
+        for (SerializablePredicate<Object> filter : List.of(first, second)) {
+            rows = Prefilter.of(rows, filter).orElseThrow().apply(rows);
+            assertThat(rows.steps()).allMatch(RowWork.Step::isSelection);
+        }
+        List<Object> passed = new ArrayList<>();
+        rows.push(passed::add);
+        assertThat(passed).isNotEmpty().isEqualTo(expected);
+    }
+}
