@@ -47,6 +47,9 @@ final class Calls {
     /** Null if the analysis does not ask what is read. */
     private final @Nullable ContainerCalls containers;
 
+    /** Null unless a path through the function of a {@code flatMap} is traced. */
+    private final @Nullable ListTraversal traversal;
+
     private final Map<Call, Value> results = new HashMap<>();
     private final Set<Call> active = new HashSet<>();
     private int instructions;
@@ -54,6 +57,7 @@ final class Calls {
     /** @param elements what {@link #elements} returned in the previous pass */
     Calls(Findings findings, Map<Object, Value> elements) {
         this.findings = findings;
+        this.traversal = findings.path == null ? null : findings.path.traversal;
         this.values = new ValueOperations(findings);
         this.jdk = new JdkCalls(findings, values);
         this.containers =
@@ -154,6 +158,10 @@ final class Calls {
     }
 
     private @Nullable Value modelled(Method method, List<Value> arguments) {
+        Value traversed = traversal == null ? null : traversal.call(this, method, arguments);
+        if (traversed != null) {
+            return traversed;
+        }
         return containers == null ? findings.modelled(method, arguments) : containers.call(method, arguments);
     }
 
@@ -192,7 +200,7 @@ final class Calls {
      * but reaches the captured values only through its body.
      */
     private Value closure(LambdaTarget target, Class<?> type, String method, List<Value> operands) {
-        if (findings.path != null || !operands.stream().allMatch(Calls::isShareable)) {
+        if (traversal == null && (findings.path != null || !operands.stream().allMatch(Calls::isShareable))) {
             findings.unknown("creates a lambda", List.of(), type);
         }
         List<Value> captured = new ArrayList<>();
@@ -200,7 +208,9 @@ final class Calls {
             Class<?> declared = target.operand(captured.size());
             captured.add(declared.isPrimitive() ? values.convert(operand, declared) : operand);
         }
-        if (captured.stream().anyMatch(value -> !value.reads(PartsRead.ALL).equals(PartsRead.NOTHING))) {
+        if (traversal == null
+                && captured.stream()
+                        .anyMatch(value -> !value.reads(PartsRead.ALL).equals(PartsRead.NOTHING))) {
             List<Value> unknown = target.instantiated().parameterList().stream()
                     .<Value>map(Computed::new)
                     .toList();
@@ -219,6 +229,7 @@ final class Calls {
         Value modelled = containers != null
                 ? containers.construct(type, constructor, arguments, site)
                 : findings.path == null ? null : ComparisonCalls.construct(type, arguments);
+        modelled = modelled != null || traversal == null ? modelled : traversal.construct(type, arguments);
         if (modelled != null) {
             return modelled;
         }

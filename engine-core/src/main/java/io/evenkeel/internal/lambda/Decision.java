@@ -56,7 +56,7 @@ public sealed interface Decision {
     /** A test without side effects about which nothing else is known. */
     record Other() implements Test {}
 
-    /** Whether a class has been initialised, which calling the function for a row that gets here ensures. Only in a {@link Trace}. */
+    /** Whether a class has been initialised, as it must be once a row gets here. Only in a {@link Trace}. */
     record Initialized(Class<?> type) implements Test {}
 
     /** Whether a part of the row is null. */

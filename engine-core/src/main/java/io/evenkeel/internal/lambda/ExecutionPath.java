@@ -56,6 +56,10 @@ final class ExecutionPath {
     /** Null unless the path is traced. */
     final @Nullable ExpressionBuilder expressions;
 
+    /** Null unless the traced function is expected to go through a list. */
+    @Nullable
+    ListTraversal traversal;
+
     /** The tests so far and their answers. The first answers are prescribed, and later ones are false only in a trace. */
     private final List<Test> tests = new ArrayList<>();
 
@@ -87,14 +91,25 @@ final class ExecutionPath {
         return decision;
     }
 
-    /** Returns the trace of the function that {@code interpreter} interprets. */
-    static Trace trace(InputShape rows, List<Boolean> answers, Function<Findings, Analysis> interpreter) {
+    /**
+     * Returns the trace of the function that {@code interpreter} interprets.
+     *
+     * @param list the list of a {@link ListTraversal}, or null
+     */
+    static Trace trace(
+            InputShape rows,
+            @Nullable InputShape list,
+            List<Boolean> answers,
+            Function<Findings, Analysis> interpreter) {
         ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, true);
+        ListTraversal traversal = list == null ? null : new ListTraversal(path, list);
+        path.traversal = traversal;
         Analysis analysis = interpreter.apply(path.findings);
+        Value result = !analysis.isRemovable()
+                ? null
+                : traversal == null ? analysis.result() : traversal.outcome(analysis.result());
         return new Trace(
-                path.tests,
-                analysis.isRemovable() ? analysis.result() : null,
-                Objects.requireNonNull(path.expressions).roots());
+                path.tests, result, Objects.requireNonNull(path.expressions).roots());
     }
 
     /** Returns the result of a call that the path understands; otherwise null. */
@@ -202,10 +217,15 @@ final class ExecutionPath {
     @Nullable
     AbstractInsnNode successor(InsnList code, AbstractInsnNode next, Frame<Value> frame) {
         int opcode = next.getOpcode();
+        if (traversal != null) {
+            traversal.visit(next, frame);
+        }
         if (budget[0]-- <= 0
                 || !findings.isRemovable()
                 || (opcode >= Opcodes.JSR && opcode <= Opcodes.LOOKUPSWITCH)
-                || (next instanceof JumpInsnNode loop && code.indexOf(loop.label) < code.indexOf(loop))) {
+                || (next instanceof JumpInsnNode loop
+                        && code.indexOf(loop.label) < code.indexOf(loop)
+                        && (traversal == null || !traversal.isInLoop()))) {
             throw new IllegalStateException("the path ends");
         } else if (next instanceof JumpInsnNode jump && isTaken(opcode, frame)) {
             return jump.label;

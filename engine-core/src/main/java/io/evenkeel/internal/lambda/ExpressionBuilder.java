@@ -6,6 +6,7 @@ import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.record.Primitives;
 import java.lang.invoke.StringConcatFactory;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,9 +14,12 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -40,6 +44,11 @@ final class ExpressionBuilder {
 
     private static final String CONSTANT = "\2";
 
+    private static final String SPLIT = "split";
+
+    /** The regular expressions that match exactly their last character, which is ASCII. */
+    private static final Pattern ONE_CHARACTER = Pattern.compile("[\\p{ASCII}&&[^.$|()\\[{^?*+\\\\]]|\\\\\\p{Punct}");
+
     private final ExecutionPath path;
     private final Set<Expression> roots = new LinkedHashSet<>();
 
@@ -59,7 +68,13 @@ final class ExpressionBuilder {
 
     /** Interprets a binary instruction. */
     @Nullable
-    Value arithmetic(int opcode, Value left, Value right) {
+    Value binary(int opcode, Value left, Value right) {
+        if (opcode == Opcodes.AALOAD
+                && left instanceof Expression parts
+                && parts.name().equals(SPLIT)) {
+            List<Value> of = parts.operands();
+            return operator(Expression.SPLIT_PART, String.class, of.get(0), of.get(1), right, of.get(2));
+        }
         return opcode >= Opcodes.IADD && opcode <= Opcodes.DREM
                 ? operator(ARITHMETIC.get((opcode - Opcodes.IADD) / 4), Primitives.onStack(left.type()), left, right)
                 : null;
@@ -68,6 +83,18 @@ final class ExpressionBuilder {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Class<?> owner = method.getDeclaringClass();
+        if ((owner == List.class || owner == Collection.class)
+                && arguments.size() == 1
+                && !Modifier.isStatic(method.getModifiers())) {
+            return ofList(method.getName(), arguments.get(0));
+        } else if (owner == String.class && method.getName().equals(SPLIT)) {
+            return split(arguments);
+        } else if (owner == Objects.class
+                && method.getName().equals("requireNonNullElse")
+                && path.shapeOf(arguments.get(0)) != null
+                && arguments.get(1) instanceof Captured) {
+            return arguments.get(path.findings.isNullable(arguments.get(0)) ? 1 : 0);
+        }
         if (!ClassFiles.isJdk(owner)
                 || isBoxing(method)
                 || method.getReturnType() == void.class
@@ -78,6 +105,38 @@ final class ExpressionBuilder {
         String name = owner.getSimpleName() + '.' + method.getName();
         Value simpler = arguments.size() == 1 ? ofLocalTime(name, method.getName(), arguments.get(0)) : null;
         return simpler != null ? simpler : expression(name, method, arguments, method.getReturnType());
+    }
+
+    /** The array is no root, since splitting cannot fail. Any use of it but loading an element ends the path. */
+    private @Nullable Value split(List<Value> arguments) {
+        if (!(arguments.get(1) instanceof Captured constant
+                && constant.object() instanceof String regex
+                && ONE_CHARACTER.matcher(regex).matches())) {
+            return null;
+        }
+        Value separator = new Value.Constant((int) regex.charAt(regex.length() - 1), int.class);
+        Value limit = arguments.size() == 2 ? new Value.Constant(0, int.class) : arguments.get(2);
+        return new Expression(SPLIT, null, List.of(arguments.get(0), separator, limit), String[].class);
+    }
+
+    private @Nullable Value ofList(String method, Value list) {
+        if (!(list instanceof Value.Input) || path.shapeOf(list) == null || path.findings.isNullable(list)) {
+            return null;
+        }
+        return method.equals("isEmpty")
+                ? new Value.Constant(isEmpty(list) ? 1 : 0, boolean.class)
+                : method.equals("size") ? size(list) : null;
+    }
+
+    /** Returns whether a list of the input, which is not null, is empty on this path. */
+    boolean isEmpty(Value list) {
+        return path.holds(size(list), sign -> sign == 0);
+    }
+
+    private Value size(Value list) {
+        Expression size = new Expression(Expression.SIZE, null, List.of(list), int.class);
+        roots.add(size);
+        return size;
     }
 
     private static boolean isBoxing(Method method) {

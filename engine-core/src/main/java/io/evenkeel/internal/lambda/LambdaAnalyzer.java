@@ -95,14 +95,27 @@ public final class LambdaAnalyzer {
 
     /** Returns the path that a function takes for rows of a shape, given the answers to its first tests. */
     public static Trace trace(SerializableFunction<?, ?> function, InputShape rows, List<Boolean> answers) {
+        return trace(function, rows, null, answers);
+    }
+
+    /**
+     * Does the same for one element of a list that a function goes through. The result is a pair of 1 and the function's result
+     * for the element, or of 0 if there is none.
+     *
+     * @param rows the shape of pairs of the function's argument and an element
+     * @param list the shape of the list in the argument; null to trace the whole function on the rows themselves
+     */
+    public static Trace trace(
+            SerializableFunction<?, ?> function, InputShape rows, @Nullable InputShape list, List<Boolean> answers) {
+        List<Value> argument = List.of(list == null ? Input.ROW : ListTraversal.ARGUMENT);
         Function<Findings, Analysis> onPath =
-                findings -> interpret(function, SerializableFunction.class, List.of(Input.ROW), () -> findings);
+                findings -> interpret(function, SerializableFunction.class, argument, () -> findings);
         return cached(
                 TRACES,
                 function,
-                List.of(rows, answers),
+                List.of(rows, Optional.ofNullable(list), answers),
                 cause -> Trace.UNKNOWN,
-                () -> ExecutionPath.trace(rows, answers, onPath));
+                () -> ExecutionPath.trace(rows, list, answers, onPath));
     }
 
     private static List<Class<?>> interfacesOf(Object function) {

@@ -309,9 +309,8 @@ final class MethodInterpreter extends Interpreter<Value> {
     public Value binaryOperation(AbstractInsnNode next, Value left, Value right) {
         int opcode = next.getOpcode();
         ExpressionBuilder expressions = findings.expressions();
-        Value known = opcode == Opcodes.AALOAD
-                ? knownElement(left, next.getPrevious())
-                : expressions == null ? null : expressions.arithmetic(opcode, left, right);
+        Value known = expressions == null ? null : expressions.binary(opcode, left, right);
+        known = known == null && opcode == Opcodes.AALOAD ? knownElement(left, next.getPrevious()) : known;
         if (known != null) {
             return known;
         } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {

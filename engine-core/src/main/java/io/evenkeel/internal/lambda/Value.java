@@ -386,6 +386,12 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** Boxes or unboxes a value, or converts it to another primitive type. */
         public static final String CAST = "cast";
 
+        /** The number of elements in a list of the input. */
+        public static final String SIZE = "size";
+
+        /** An element of {@link String#split}. It takes the string, an ASCII separator, the index and the limit. */
+        public static final String SPLIT_PART = "splitPart";
+
         /** Joins any number of strings. */
         public static final String CONCAT = "concat";
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.exec.operator.FilterOperator;
+import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
@@ -112,6 +113,9 @@ final class RowWiseReasons {
             return reason("function", map.function(), rows);
         } else if (operator instanceof FilterOperator<?> filter) {
             return reason("predicate", filter.predicate(), rows);
+        }
+        if (operator instanceof FlatMapOperator) {
+            return Optional.of("the operator takes one row at a time, unless it unnests a list of a scan");
         }
         return operator instanceof NameOperator || operator.acceptsBatches()
                 ? Optional.empty()

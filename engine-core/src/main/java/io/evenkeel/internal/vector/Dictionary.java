@@ -69,6 +69,8 @@ public final class Dictionary {
     /** Reads the child vectors of lists; null if there are none. */
     private @Nullable IntFunction<@Nullable Object> elements;
 
+    private int lists;
+
     /**
      * The objects that are known so far. Readers may race to fill and replace the array: the objects are immutable, and a
      * lost one is decoded again. The array of a dictionary with unencoded entries is never written by readers.
@@ -183,7 +185,18 @@ public final class Dictionary {
     int addList(int end, IntFunction<@Nullable Object> child) {
         hasUnencoded = true;
         elements = child;
+        lists++;
         return endEntry(end);
+    }
+
+    /** Returns the reader of the child vectors if nearly all entries are lists in them; otherwise null. */
+    public @Nullable IntFunction<@Nullable Object> listElements() {
+        return size - 1 - lists <= size / 16 ? elements : null;
+    }
+
+    /** Returns the size of a list, or 0 for null. It exceeds {@link #length(int)} if a scan has added the list as an object. */
+    public int listSize(int id) {
+        return id < objects.length && objects[id] instanceof List<?> list ? list.size() : length(id);
     }
 
     /** Adds the next value of a reader of encoded rows, and returns its id. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
@@ -53,7 +54,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         return new FlatMapped<>(input, function, pacer);
     }
 
-    private static final class FlatMapped<I, O> implements Records<O>, Divisible {
+    private static final class FlatMapped<I, O> implements Records<O>, Divisible, UnnestSink.RowByRow {
 
         /** Shorter lists are not divided. */
         private static final int MIN_DIVIDED_ROWS = 1 << 8;
@@ -74,6 +75,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         private Iterable<? extends O> expanded = List.of();
 
         private int taken;
+        private @Nullable O example;
 
         FlatMapped(
                 Records<I> input,
@@ -105,21 +107,45 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
             Sink<I> expanding = row -> expand(row) && drain(sink);
-            return drain(sink) && input.forEachRemaining(RowWiseSink.calling(expanding, function));
+            ColumnSink calling = RowWiseSink.calling(expanding, function);
+            return drain(sink)
+                    && input.forEachRemaining(
+                            sink instanceof ColumnSink next && !next.endsInSingleRows()
+                                    ? new UnnestSink(function, calling, this, pacer, next)
+                                    : calling);
+        }
+
+        @Override
+        public @Nullable Object example() {
+            return example;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // they are results of the function
+        public void keep(List<?> results) {
+            begin((List<O>) results);
         }
 
         private boolean expand(I row) throws Exception {
-            expanded = function.apply(row);
-            pending = expanded.iterator();
-            taken = 0;
+            begin(function.apply(row));
             return true;
+        }
+
+        private void begin(Iterable<? extends O> results) {
+            expanded = results;
+            pending = results.iterator();
+            taken = 0;
         }
 
         private boolean drain(Sink<? super O> sink) throws Exception {
             Iterator<? extends O> rows = pending;
             while (rows.hasNext()) {
                 taken++;
-                if (!sink.accept(rows.next()) || !pacer.tick()) {
+                O row = rows.next();
+                if (example == null) {
+                    example = row;
+                }
+                if (!sink.accept(row) || !pacer.tick()) {
                     return false;
                 }
             }

@@ -9,6 +9,7 @@ import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Evaluates one test of a {@link Trace}, and splits the rows by its outcome. Confined to the task's thread. */
@@ -46,7 +47,7 @@ final class BranchProgram {
                     ? compiler.program.mapUnless(presence(nullable.form()), flag, 1, (word, isSet) -> word & -isSet)
                     : flag;
         }
-        return ((Column) compiler.load(form)).number();
+        return form.valueType() == List.class ? compiler.lists(form) : ((Column) compiler.load(form)).number();
     }
 
     private int outcome(Decision.Test test) {

@@ -40,6 +40,11 @@ public interface ColumnSink extends Sink<Object> {
         return false;
     }
 
+    /** Returns whether it ends up with one object for each row, so that a map step need not store its results in vectors. */
+    default boolean endsInSingleRows() {
+        return false;
+    }
+
     /** Returns the filters that it applies first, in their order. A scan may leave out the rows that they reject. */
     default List<SerializablePredicate<Object>> leadingFilters() {
         return List.of();

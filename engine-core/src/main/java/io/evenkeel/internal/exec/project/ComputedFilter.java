@@ -1,9 +1,10 @@
 package io.evenkeel.internal.exec.project;
 
-import org.slf4j.Marker;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
@@ -11,7 +12,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates a pure filter as a function of its columns, for as long as that needs no call for each row. Confined to the task's thread. */
+/** Evaluates a filter as a {@link VectorizedFunction}, for as long as that needs no call for each row. Confined to the task's thread. */
 final class ComputedFilter implements Prefilter.Marker {
     private record Outcome(SerializablePredicate<Object> filter) implements SerializableFunction<Object, Object> {
         @Override
@@ -23,16 +24,16 @@ final class ComputedFilter implements Prefilter.Marker {
     private final int earlier;
     private final Prefilter.@Nullable Marker fallback;
     private final int[] positions = new int[Batch.MAX_ROWS];
-    private @Nullable FunctionEvaluator evaluator;
+    private @Nullable VectorizedFunction evaluator;
 
-    private ComputedFilter(FunctionEvaluator evaluator, int earlier, Prefilter.@Nullable Marker fallback) {
+    private ComputedFilter(VectorizedFunction evaluator, int earlier, Prefilter.@Nullable Marker fallback) {
         this.evaluator = evaluator;
         this.earlier = earlier;
         this.fallback = fallback;
     }
 
     /**
-     * Returns the marker for rows like these; empty if the filter is impure, or reads only primitives.
+     * Returns the marker for rows like these; empty if the filter reads only primitives, or may capture mutable state.
      *
      * @param earlier the column that is 0 where earlier filters have rejected a row, or -1
      * @param fallback takes over if the filter turns out to need calls
@@ -41,25 +42,25 @@ final class ComputedFilter implements Prefilter.Marker {
             ColumnRows rows, SerializablePredicate<Object> filter, int earlier, Prefilter.@Nullable Marker fallback) {
         RecordLoops records = rows.records();
         BitSet read = records.reads().components(filter);
-        if (read == null || !MemoizedFilter.createsObjects(records.form(), read)) {
+        if (read == null || FunctionKey.of(filter).isEmpty() || !MemoizedFilter.createsObjects(records.form(), read)) {
             return Optional.empty();
         }
-        Outcome function = new Outcome(filter);
-        return records.computed(function, rows.columns().length)
-                .map(computed ->
-                        new ComputedFilter(new FunctionEvaluator(records, function, computed), earlier, fallback));
+        return Optional.of(new ComputedFilter(
+                VectorizedFunction.of(records.form(), new Outcome(filter), new RowForm.Column(0, int.class), 0),
+                earlier,
+                fallback));
     }
 
     @Override
     public boolean mark(Vector[] columns, int count, long[] into) {
-        Vector[] all = evaluator == null || count > positions.length
+        Vector[] outcome = evaluator == null || count > positions.length
                 ? null
-                : evaluator.evaluate(columns, count, positions, select(columns, count), false);
-        if (all == null) {
+                : evaluator.compute(columns, count, positions, select(columns, count));
+        if (outcome == null) {
             evaluator = null;
             return fallback != null && fallback.mark(columns, count, into);
         }
-        System.arraycopy(all[columns.length].words(count), 0, into, 0, count);
+        System.arraycopy(outcome[0].words(count), 0, into, 0, count);
         return true;
     }
 

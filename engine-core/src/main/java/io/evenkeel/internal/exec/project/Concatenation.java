@@ -3,57 +3,37 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
-import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Joins strings on their bytes, once for each combination as long as they repeat. Confined to the task's thread. */
-final class Concatenation implements VectorProgram.Step {
+/** Joins strings on their bytes. Confined to the task's thread. */
+final class Concatenation implements ColumnFunction {
     static final Codec<Object> STRINGS =
             CodecRegistry.forImmutable(String.class).orElseThrow();
 
     private final int[] parts;
     private final Vector result = new Vector();
-    private final int[] allRows = new int[Batch.MAX_ROWS];
-    private @Nullable MemoizedColumns memo;
+
     private byte[] joined = {};
 
     private Concatenation(ExpressionCompiler compiler, List<Value> operands) {
         this.parts = operands.stream().mapToInt(compiler::word).toArray();
-        Positions.ascend(0, allRows.length, allRows);
-        this.memo = MemoizedColumns.ofValues(
-                operands.stream()
-                        .filter(part -> !ExpressionCompiler.isLiteral(part))
-                        .map(compiler::compile)
-                        .toList(),
-                List.of(String.class),
-                (registers, rows, positions, count) -> new Vector[] {join(registers, rows, positions, count)});
     }
 
     /** Returns null if it is no such operation. */
     static @Nullable RowForm compile(ExpressionCompiler compiler, Expression expression) {
         return expression.name().equals(Expression.CONCAT) || expression.name().equals("String.concat")
-                ? new Column(compiler.program.add(new Concatenation(compiler, expression.operands())), String.class)
+                ? MemoizedStep.compile(compiler, expression, new Concatenation(compiler, expression.operands()))
                 : null;
     }
 
     @Override
-    public Vector run(Vector[] registers, int count) {
-        Vector[] known = memo == null ? null : memo.computeAll(registers, count);
-        if (known != null) {
-            return known[0];
-        }
-        memo = null;
-        return join(registers, count, allRows, count);
-    }
-
-    private Vector join(Vector[] registers, int rows, int[] positions, int count) {
+    public Vector[] compute(Vector[] registers, int rows, int[] positions, int count) {
         Dictionary[] strings = new Dictionary[parts.length];
         long[][] ids = new long[parts.length][];
         long longest = 0;
@@ -70,7 +50,7 @@ final class Concatenation implements VectorProgram.Step {
             into[positions[i]] = all.add(joined, 0, joinRow(strings, ids, positions[i]));
         }
         result.use(all);
-        return result;
+        return new Vector[] {result};
     }
 
     private int joinRow(Dictionary[] strings, long[][] ids, int row) {

@@ -12,6 +12,7 @@ import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,10 +63,14 @@ final class ExpressionCompiler {
     /** Compiles an expression if there is a kernel for its operation. */
     Optional<RowForm> kernel(Expression expression) {
         RowForm form = compiled.get(expression);
+        if (form == null && expression.name().equals(Expression.SIZE)) {
+            form = sizes(lists(find((Value.Input) expression.operands().get(0))));
+        }
         form = form != null ? form : NumberKernels.compile(this, expression);
         form = form != null ? form : new DecimalKernels(this).compile(expression);
         form = form != null ? form : new TimeKernels(this).compile(expression);
         form = form != null ? form : Concatenation.compile(this, expression);
+        form = form != null ? form : StringCall.compile(this, expression);
         if (form != null) {
             compiled.put(expression, form);
         }
@@ -100,6 +105,32 @@ final class ExpressionCompiler {
             return new Column(program.load(column.number()), column.type());
         }
         throw new NotVectorizableException();
+    }
+
+    /** Gathers the ids of lists, which must be those of a scan. The methods of any other list may be a user's. */
+    int lists(RowForm form) {
+        NotVectorizableException.unless(form instanceof Column && form.valueType() == List.class);
+        int ids = program.load(((Column) form).number());
+        return program.add((registers, count) -> {
+            Dictionary lists = registers[ids].dictionary();
+            NotVectorizableException.unless(lists.size() == 1 || lists.listElements() != null);
+            return registers[ids];
+        });
+    }
+
+    private Column sizes(int lists) {
+        Vector own = new Vector();
+        return new Column(
+                program.add((registers, count) -> {
+                    Dictionary offsets = registers[lists].dictionary();
+                    long[] ids = registers[lists].words(count);
+                    long[] sizes = own.open(count);
+                    for (int row = 0; row < count; row++) {
+                        sizes[row] = offsets.listSize((int) ids[row]);
+                    }
+                    return own;
+                }),
+                int.class);
     }
 
     /** Returns the form of a logical type. The second register is ignored if it has one word. */

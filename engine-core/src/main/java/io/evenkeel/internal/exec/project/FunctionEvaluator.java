@@ -25,7 +25,8 @@ final class FunctionEvaluator {
         if (records.reads().rules().eliminatesCalls()) {
             MemoizedColumns.of(records.form(), computed, this::call).ifPresent(shortcuts::add);
             if (VectorizedFunction.pays(records.form(), computed)) {
-                shortcuts.add(new VectorizedFunction(records.form(), function, computed, this::call));
+                shortcuts.add(VectorizedFunction.of(
+                        records.form(), function, computed.rows().form(), computed.firstColumn()));
             }
         }
     }

@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
@@ -16,6 +17,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * for each combination of their inputs. The evaluation ends if the inputs hardly repeat. Confined to the task's thread.
  */
 final class MemoizedCall {
+    /** Computes a value of one row as an object. */
     @FunctionalInterface
-    private interface Operand {
-        Object get(Vector[] registers, int row) throws ReflectiveOperationException;
+    interface Operand {
+        Object get(Vector[] registers, int row);
     }
 
     private final List<RowForm> inputs = new ArrayList<>();
@@ -56,8 +59,9 @@ final class MemoizedCall {
 
     private RowForm addSteps(ExpressionCompiler compiler) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
-        int first = compiler.program.add((registers, count) -> {
-            Vector[] found = memo.computeAll(registers, count);
+        int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
+        int first = compiler.program.addMemoized((registers, count) -> {
+            Vector[] found = memo.compute(registers, count, allRows, count);
             if (found == null) {
                 throw new NotVectorizableException();
             }
@@ -70,7 +74,8 @@ final class MemoizedCall {
                         type, first, compiler.program.add((registers, count) -> results[results.length - 1]));
     }
 
-    private static Operand invocation(ExpressionCompiler compiler, Expression expression, List<RowForm> inputs) {
+    /** Returns the call of an expression's method, and adds the values in registers that it reads to a list. */
+    static Operand invocation(ExpressionCompiler compiler, Expression expression, List<RowForm> inputs) {
         Method method = expression.method();
         if (method == null) {
             throw new NotVectorizableException();
@@ -83,9 +88,13 @@ final class MemoizedCall {
             for (int i = 0; i < arguments.length; i++) {
                 arguments[i] = operands.get(i).get(registers, row);
             }
-            Object result = method.invoke(receiver == null ? null : receiver.get(registers, row), arguments);
-            NotVectorizableException.unless(result != null);
-            return result;
+            try {
+                Object result = method.invoke(receiver == null ? null : receiver.get(registers, row), arguments);
+                NotVectorizableException.unless(result != null);
+                return result;
+            } catch (ReflectiveOperationException e) {
+                throw new NotVectorizableException();
+            }
         };
     }
 
@@ -112,14 +121,10 @@ final class MemoizedCall {
         return (registers, row) -> kind.boxed(registers[register].get(row));
     }
 
-    private Vector @Nullable [] compute(Vector[] registers, int rows, int[] positions, int count) {
+    private Vector[] compute(Vector[] registers, int rows, int[] positions, int count) {
         writers.forEach(writer -> writer.nextBatch(rows));
-        try {
-            for (int i = 0; i < count; i++) {
-                store(call.get(registers, positions[i]), positions[i]);
-            }
-        } catch (ReflectiveOperationException e) {
-            return null;
+        for (int i = 0; i < count; i++) {
+            store(call.get(registers, positions[i]), positions[i]);
         }
         return writers.stream().map(VectorWriter::vector).toArray(Vector[]::new);
     }

@@ -12,7 +12,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +48,7 @@ final class MemoizedColumns implements ColumnFunction {
     private final Vector picked = new Vector();
     private long[] rowNumbers = {};
     private int[] newPositions = {};
-    private int[] allRows = {};
+
     private long rows;
     private long calls;
 
@@ -74,14 +73,6 @@ final class MemoizedColumns implements ColumnFunction {
     static MemoizedColumns ofValues(List<RowForm> values, List<Class<?>> types, ColumnFunction function) {
         RowForm all = new RowForm.Elements(Object[].class, values);
         return new MemoizedColumns(all, all.columns(), types, function);
-    }
-
-    /** Works like {@link #compute} for the first rows. */
-    Vector @Nullable [] computeAll(Vector[] columns, int count) {
-        if (allRows.length < count) {
-            allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
-        }
-        return compute(columns, count, allRows, count);
     }
 
     /** Also returns null if memoising does not pay. It must not be used again after that. */

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
@@ -22,17 +21,18 @@ final class ResultProgram {
 
     private final int one;
 
-    ResultProgram(ExpressionCompiler compiler, Trace trace, ComputedColumns computed) {
+    /** @param results the form of the results, whose new columns start at {@code firstColumn} */
+    ResultProgram(ExpressionCompiler compiler, Trace trace, RowForm results, int firstColumn, int columns) {
         this.compiler = compiler;
-        this.firstColumn = computed.firstColumn();
-        this.outputs = new int[computed.types().size()];
+        this.firstColumn = firstColumn;
+        this.outputs = new int[columns];
         Arrays.fill(outputs, compiler.program.constant(0));
         this.one = compiler.program.constant(1);
         Value result = trace.result();
         if (result == null) {
             throw new NotVectorizableException();
         }
-        assign(result, computed.rows().form());
+        assign(result, results);
         List<InputShape> tested =
                 trace.tests().stream().flatMap(BranchProgram::operands).toList();
         trace.roots().stream().filter(root -> !tested.contains(root)).forEach(compiler::compile);
@@ -53,7 +53,7 @@ final class ResultProgram {
     }
 
     private void assign(Value value, RowForm target) {
-        if (isCopied(target)) {
+        if (isCopied(target) || value == Value.Special.UNREAD) {
             return;
         }
         if (value == Value.Special.NULL) {

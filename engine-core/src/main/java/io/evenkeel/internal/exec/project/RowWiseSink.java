@@ -93,4 +93,9 @@ public final class RowWiseSink implements ColumnSink {
     public int acceptAll(ColumnRows rows) throws Exception {
         return rows.push(sink);
     }
+
+    @Override
+    public boolean endsInSingleRows() {
+        return true;
+    }
 }

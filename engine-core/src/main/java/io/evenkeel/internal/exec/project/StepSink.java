@@ -138,8 +138,9 @@ public abstract sealed class StepSink implements ColumnSink {
         return next.encodesStrings();
     }
 
-    private boolean endsInSingleRows() {
-        return next instanceof RowWiseSink || (next instanceof StepSink further && further.endsInSingleRows());
+    @Override
+    public final boolean endsInSingleRows() {
+        return next.endsInSingleRows();
     }
 
     /** Passes on the result of a function for each row. */

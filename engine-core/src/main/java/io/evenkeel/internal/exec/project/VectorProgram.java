@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * to the task's thread.
  */
 final class VectorProgram {
-    /** Bounds the memory, and the passes over the rows. */
-    private static final int MAX_REGISTERS = 192;
+    /** The table and the results of a memoised step take about as much memory as this many registers. */
+    private static final int MEMO_REGISTERS = 24;
 
     /** Computes one register from earlier ones. It may return one of them. */
     @FunctionalInterface
@@ -30,13 +30,19 @@ final class VectorProgram {
     private Vector[] registers = {};
     private Vector[] columns = {};
     private int[] positions = {};
+    private int memos;
 
     /** Appends a step, and returns its register, as the following methods do. */
     @CanIgnoreReturnValue
     int add(Step step) {
-        NotVectorizableException.unless(steps.size() < MAX_REGISTERS);
+
         steps.add(step);
         return steps.size() - 1;
+    }
+
+    int addMemoized(Step step) {
+        memos++;
+        return add(step);
     }
 
     /** Gathers a column of the batch. */
@@ -93,6 +99,11 @@ final class VectorProgram {
             NotVectorizableException.unless(word >= min && word <= max);
             return 0;
         });
+    }
+
+    /** Returns the memory that running it takes, in registers. */
+    int size() {
+        return steps.size() + MEMO_REGISTERS * memos;
     }
 
     /** Returns the registers for the rows at one or more positions. They are valid until the next call. */

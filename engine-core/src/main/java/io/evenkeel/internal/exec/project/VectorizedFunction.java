@@ -8,14 +8,16 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates a pure function on vectors, without calling it and without creating objects. Its branches split the rows of a
+ * Evaluates a function on vectors, without calling it and without creating objects. Its branches split the rows of a
  * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows. A path is {@linkplain
- * LambdaAnalyzer#trace traced} and compiled when the first row takes it.
+ * LambdaAnalyzer#trace traced} and compiled when the first row takes it, which also proves that it is pure.
  *
  * <p>It gives up if a row takes a path that is not understood, or an operation would throw or overflow. The function is then
  * called, which defines the result and reports any failure. Confined to the task's thread.
@@ -24,30 +26,39 @@ final class VectorizedFunction implements ColumnFunction {
     /** These limits bound the memory and the time of the analysis. */
     private static final int MAX_PATHS = 12;
 
-    private static final int MAX_NODES = 64;
-    private static final int MAX_COLUMNS = 64;
+    private static final int MAX_REGISTERS = 384;
+    static final int MAX_COLUMNS = 64;
 
     private final RowForm form;
-    private final SerializableFunction<Object, Object> function;
-    private final ComputedColumns computed;
-    private final ColumnFunction called;
+    private final Function<List<Boolean>, Trace> tracer;
+    private final RowForm resultForm;
+    private final int firstColumn;
+    private final int width;
     private final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
     private final MergedResults results;
     private @Nullable Node root;
     private int paths;
-    private int nodes;
+    private int registers;
 
-    /** @param called computes the same columns by calling the function */
-    VectorizedFunction(
-            RowForm form,
-            SerializableFunction<Object, Object> function,
-            ComputedColumns computed,
-            ColumnFunction called) {
+    /**
+     * @param tracer returns the path of rows of the form, given the answers to its first tests
+     * @param resultForm the form of the results. Its columns before {@code firstColumn} are known to be copied from the input.
+     */
+    VectorizedFunction(RowForm form, Function<List<Boolean>, Trace> tracer, RowForm resultForm, int firstColumn) {
+        List<Class<?>> types =
+                Arrays.stream(resultForm.types()).skip(firstColumn).toList();
         this.form = form;
-        this.function = function;
-        this.computed = computed;
-        this.called = called;
-        this.results = new MergedResults(computed.types());
+        this.tracer = tracer;
+        this.resultForm = resultForm;
+        this.firstColumn = firstColumn;
+        this.width = types.size();
+        this.results = new MergedResults(types);
+    }
+
+    static VectorizedFunction of(
+            RowForm form, SerializableFunction<Object, Object> function, RowForm resultForm, int firstColumn) {
+        return new VectorizedFunction(
+                form, answers -> LambdaAnalyzer.trace(function, form, answers), resultForm, firstColumn);
     }
 
     /** Returns whether it is worth trying. A compiled loop over primitives alone is faster than several passes. */
@@ -64,7 +75,7 @@ final class VectorizedFunction implements ColumnFunction {
             results.clear();
             if (count > 0) {
                 root = root == null ? new Node(List.of(), trace(List.of())) : root;
-                root.evaluate(columns, rows, positions, count);
+                root.evaluate(columns, positions, count);
             }
             return results.merge(rows);
         } catch (NotVectorizableException | ArithmeticException e) {
@@ -74,7 +85,16 @@ final class VectorizedFunction implements ColumnFunction {
 
     private Trace trace(List<Boolean> answers) {
         NotVectorizableException.unless(++paths <= MAX_PATHS);
-        return LambdaAnalyzer.trace(function, form, answers);
+        return tracer.apply(answers);
+    }
+
+    /** A failure of the static initialiser is an error, as it would be in a call. */
+    private static void initialize(Class<?> type) {
+        try {
+            Class.forName(type.getName(), true, type.getClassLoader());
+        } catch (ClassNotFoundException hidden) {
+            throw new NotVectorizableException();
+        }
     }
 
     /** The rest of the function after some answers to its tests. */
@@ -87,32 +107,35 @@ final class VectorizedFunction implements ColumnFunction {
         private @Nullable Node ifFalse;
 
         Node(List<Boolean> answers, Trace trace) {
-            NotVectorizableException.unless(++nodes <= MAX_NODES);
+
             this.answers = answers;
             this.trace = trace;
             ExpressionCompiler compiler = new ExpressionCompiler(form, literals);
             if (answers.size() >= trace.tests().size()) {
-                result = new ResultProgram(compiler, trace, computed);
-            } else if (!(trace.tests().get(answers.size()) instanceof Decision.Initialized)) {
+                result = new ResultProgram(compiler, trace, resultForm, firstColumn, width);
+            } else if (trace.tests().get(answers.size()) instanceof Decision.Initialized used) {
+                initialize(used.type());
+            } else {
                 branch = new BranchProgram(compiler, trace.tests().get(answers.size()));
             }
+            registers += compiler.program.size();
+            NotVectorizableException.unless(registers <= MAX_REGISTERS);
         }
 
-        void evaluate(Vector[] columns, int rows, int[] positions, int count) {
+        void evaluate(Vector[] columns, int[] positions, int count) {
             BranchProgram test = branch;
             if (result != null) {
                 results.add(result.run(columns, positions, count), positions, count);
             } else if (test == null) {
-                // One call initialises the class, on behalf of a row that would do so anyway.
-                NotVectorizableException.unless(ifTrue != null || called.compute(columns, rows, positions, 1) != null);
-                next(true).evaluate(columns, rows, positions, count);
+
+                next(true).evaluate(columns, positions, count);
             } else {
                 int holding = test.split(columns, positions, count);
                 if (holding == 0 || holding == count) {
-                    next(holding > 0).evaluate(columns, rows, positions, count);
+                    next(holding > 0).evaluate(columns, positions, count);
                 } else {
-                    next(true).evaluate(columns, rows, test.positions(true), holding);
-                    next(false).evaluate(columns, rows, test.positions(false), count - holding);
+                    next(true).evaluate(columns, test.positions(true), holding);
+                    next(false).evaluate(columns, test.positions(false), count - holding);
                 }
             }
         }

@@ -1,27 +1,36 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ListElements;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.List;
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a column of lists as offsets into child vectors. A reader writes the elements of many lists to the child, column by column,
  * and then ends each list. A list object is created only if a function or an operator asks for it. Confined to one thread.
  */
-public final class ListWriter {
+public final class ListWriter implements ListElements {
     private final ComponentWriter column;
     private final ScanVectors child;
-    private final IntFunction<@Nullable Object> element;
+
     private int size;
 
     ListWriter(ComponentWriter column, ScanLayout elements) {
         this.column = column;
         this.child = new ScanVectors(elements);
-        this.element = child::value;
+    }
+
+    @Override
+    public Object apply(int position) {
+        return child.value(position);
+    }
+
+    @Override
+    public ColumnRows rows() {
+        return child.rows(size, null);
     }
 
     /** Returns the writer of the elements. */
@@ -40,9 +49,9 @@ public final class ListWriter {
      */
     public void end(int row, int end, Property property) throws RowCreationException {
         if (property.mapping().isIdentity()) {
-            column.setList(row, end, element);
+            column.setList(row, end, this);
         } else {
-            column.set(row, property.fromStored(Dictionary.list(element, size, end)));
+            column.set(row, property.fromStored(Dictionary.list(this, size, end)));
         }
         size = end;
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
@@ -31,8 +32,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -119,12 +123,8 @@ final class VectorizedFunctionTest {
         SerializableFunction<Object, Object> function = Projections.untyped(typed);
         ComputedColumns computed =
                 rows.records().computed(function, rows.columns().length).orElseThrow();
-        VectorizedFunction vectorized = new VectorizedFunction(
-                rows.records().form(),
-                function,
-                computed,
-                (columns, size, positions, count) ->
-                        computed.compute(columns, size, positions, count, computed.newWriters()));
+        VectorizedFunction vectorized = VectorizedFunction.of(
+                rows.records().form(), function, computed.rows().form(), computed.firstColumn());
         for (IntPredicate selection : List.<IntPredicate>of(
                 row -> row < 700, row -> row % 3 == 1, row -> false, row -> row == 5, row -> true)) {
             int[] positions = IntStream.range(0, rows.size()).filter(selection).toArray();
@@ -220,6 +220,44 @@ final class VectorizedFunctionTest {
     }
 
     @Test
+    void methodsOfStringsRunOnBytes() throws Exception {
+        List<SerializableFunction<String, ?>> functions = List.of(
+                String::length,
+                String::trim,
+                text -> text.substring(2),
+                text -> text.substring(1, text.indexOf('/')),
+                text -> text.indexOf("/", text.length() % 7 - 2),
+                text -> text.lastIndexOf('/'),
+                text -> text.toUpperCase(Locale.ROOT),
+                text -> text.toLowerCase(Locale.US),
+                text -> Integer.parseInt(text),
+                text -> Long.parseLong(text),
+                text -> text.split("/")[0],
+                text -> text.split("/")[1],
+                text -> text.split("/", 2)[1],
+                text -> text.split("\\|", -1)[1]);
+        List<String> pieces = List.of("/", "/", "|", " ", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
+        Random random = new Random(1);
+        List<String> strings = Stream.generate(() -> random.ints(random.nextInt(6), 0, pieces.size())
+                        .mapToObj(pieces::get)
+                        .collect(Collectors.joining()))
+                .limit(1_500)
+                .toList();
+        for (SerializableFunction<String, ?> function : functions) {
+            Map<Boolean, List<String>> byFailure = strings.stream()
+                    .collect(Collectors.partitioningBy(text -> catchException(() -> function.apply(text)) != null));
+
+            assertThat(isVectorized(byFailure.get(false), function))
+                    .as("function %d", functions.indexOf(function))
+                    .isTrue();
+            for (String failing :
+                    byFailure.get(true).stream().distinct().limit(60).toList()) {
+                assertThat(isVectorized(List.of(failing), function)).isFalse();
+            }
+        }
+    }
+
+    @Test
     void branchesChooseBetweenColumnsConstantsAndRecords() {
         assertVectorized(List.of(
                 sale -> sale.changed() == null ? sale.old() : sale.changed(),
@@ -245,7 +283,7 @@ final class VectorizedFunctionTest {
                 sale -> sale.price().movePointRight(17),
                 sale -> sale.price().setScale(-1, RoundingMode.UP),
                 sale -> sale.day().withDayOfMonth(31),
-                sale -> sale.code().substring(1),
+                sale -> sale.code().repeat(2),
                 sale -> sale.code().concat("\uD83D").concat("\uDE00"),
                 sale -> sale.isPaid() ? sale.old() : sale.changed());
         List<Sale> sales = sales(1);

@@ -1,0 +1,219 @@
+package io.evenkeel.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.Decimal;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A {@code flatMap} over a list of a scan returns what its function does, and stays in columns if that only maps and filters. */
+@SuppressWarnings("NullAway") // values may be null
+final class UnnestTest {
+    private static final int ROWS = 6_000;
+
+    record Item(
+            String sku,
+            int quantity,
+            @Decimal(precision = 9, scale = 2) BigDecimal price) {}
+
+    record Order(long id, String coupon, List<Item> items, List<String> tags) {}
+
+    record Line(
+            long id,
+            String sku,
+            @Decimal(precision = 18, scale = 2) BigDecimal amount) {}
+
+    @TempDir
+    private static Path directory;
+
+    private static final LongAdder ROW_WISE = new LongAdder();
+    private static final List<Order> ALL = generate();
+    private static EngineSession session;
+    private static List<Dataset<Order>> scans;
+
+    /** One order has more items than a batch has rows. */
+    private static List<Order> generate() {
+        SplittableRandom random = new SplittableRandom(1);
+        return LongStream.range(0, ROWS)
+                .mapToObj(id -> new Order(
+                        id,
+                        id % 3 == 0 ? null : "c" + id % 5,
+                        random.ints(id == 5_000 ? 4_200 : random.nextInt(5), 0, 500)
+                                .mapToObj(sku -> new Item(
+                                        "sku-" + sku, sku % 4, sku % 9 == 0 ? null : BigDecimal.valueOf(sku, 2)))
+                                .toList(),
+                        id % 7 == 0 ? null : Arrays.asList("é" + id, null)))
+                .toList();
+    }
+
+    @BeforeAll
+    static void start() {
+        session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "1")
+                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskRowsCounted counted) {
+                        ROW_WISE.add(counted.rowWiseRows());
+                    }
+                })
+                .build();
+        String parquet = directory.resolve("parquet").toString();
+        String json = directory.resolve("json").toString();
+        ParquetFiles.write(session.of(ALL).coalesce(1), parquet).saveRecords(Order.class);
+        session.of(ALL).coalesce(1).writeJson(json).saveRecords(Order.class);
+        scans = List.of(
+                ParquetFiles.read(session, parquet).records(Order.class),
+                session.json(json).records(Order.class));
+    }
+
+    @AfterAll
+    static void stop() {
+        session.close();
+    }
+
+    private static Line line(Order order, Item item) {
+        return new Line(
+                order.id(),
+                item.sku().substring(4).concat(Objects.requireNonNullElse(order.coupon(), "")),
+                item.price() == null ? null : item.price().multiply(BigDecimal.valueOf(item.quantity())));
+    }
+
+    private static <T> List<T> saved(Dataset<T> rows, Class<T> type, boolean inColumns) {
+        String output = directory.resolve("output").toString();
+        ROW_WISE.reset();
+        ParquetFiles.write(rows, output).overwrite(true).saveRecords(type);
+        assertThat(ROW_WISE.sum() < ROWS / 2)
+                .as("%s rows one at a time", ROW_WISE)
+                .isEqualTo(inColumns);
+        return ParquetFiles.read(session, output).records(type).collect();
+    }
+
+    private static <T> void check(Class<T> type, boolean inColumns, SerializableFunction<Order, List<T>> function)
+            throws Exception {
+        List<T> expected = new ArrayList<>();
+        for (Order order : ALL) {
+            expected.addAll(function.apply(order));
+        }
+        for (Dataset<Order> orders : scans) {
+            assertThat(saved(orders.flatMap(function), type, inColumns)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void streamsAndLoopsStayInColumns() throws Exception {
+        check(Item.class, true, Order::items);
+        check(
+                Line.class,
+                true,
+                order -> order.items().stream().map(item -> line(order, item)).toList());
+        check(
+                Line.class,
+                true,
+                order -> order.tags() == null
+                        ? List.of()
+                        : order.tags().stream()
+                                .filter(tag -> tag != null || order.id() > 99)
+                                .map(tag -> new Line(order.id(), tag, null))
+                                .collect(Collectors.toList()));
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (Item item : order.items()) {
+                if (item.quantity() > 0) {
+                    lines.add(line(order, item));
+                }
+            }
+            return lines;
+        });
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>(order.items().size());
+            order.items().forEach(item -> lines.add(line(order, item)));
+            return lines;
+        });
+    }
+
+    @Test
+    void aFunctionWhoseResultsDependOnOtherElementsIsCalled() throws Exception {
+        check(Item.class, false, order -> order.items().stream().limit(2).toList());
+        check(Item.class, false, order -> order.items().isEmpty() ? List.of(new Item("", 0, null)) : order.items());
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            long units = 0;
+            for (Item item : order.items()) {
+                units += item.quantity();
+                lines.add(new Line(units, item.sku(), null));
+            }
+            return lines;
+        });
+        check(Item.class, false, order -> {
+            List<Item> first = new ArrayList<>();
+            for (Item item : order.items()) {
+                if (item.quantity() == 0) {
+                    break;
+                }
+                first.add(item);
+            }
+            return first;
+        });
+        check(Item.class, false, order -> {
+            List<Item> all = new ArrayList<>();
+            for (Item item : order.items()) {
+                if (item.quantity() == 0) {
+                    return List.of();
+                }
+                all.add(item);
+            }
+            return all;
+        });
+        check(Item.class, false, order -> {
+            List<Item> twice = new ArrayList<>();
+            for (Item item : order.items()) {
+                twice.add(item);
+                twice.add(item);
+            }
+            return twice;
+        });
+    }
+
+    @Test
+    void filtersAndLimitsApplyAroundIt() {
+        List<Item> expected = ALL.stream()
+                .filter(order -> order.items().size() > 1)
+                .flatMap(order -> order.items().stream())
+                .toList();
+        for (Dataset<Order> orders : scans) {
+            Dataset<Item> items =
+                    orders.filter(order -> order.items().size() > 1).flatMap(Order::items);
+
+            assertThat(saved(items, Item.class, true)).isEqualTo(expected);
+            assertThat(items.limit(5_000).collect()).isEqualTo(expected.subList(0, 5_000));
+        }
+    }
+
+    @Test
+    void aNullListFailsAsInTheFunction() {
+        assertThatThrownBy(() -> scans.get(0)
+                        .filter(order -> order.id() > 0)
+                        .flatMap(order -> order.tags().stream().toList())
+                        .distinct()
+                        .count())
+                .hasRootCauseInstanceOf(NullPointerException.class);
+    }
+}

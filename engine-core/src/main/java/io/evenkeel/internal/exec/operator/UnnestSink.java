@@ -1,0 +1,182 @@
+package io.evenkeel.internal.exec.operator;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowFilter;
+import io.evenkeel.internal.exec.project.UnnestedRows;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.vector.Batch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input of a {@code flatMap}. If its function only maps and filters the elements of a list that a scan has read into child
+ * vectors, the results are passed on in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink
+ * takes the results one at a time. Confined to the task's thread.
+ */
+final class UnnestSink implements ColumnSink {
+    /** The operator, which calls the function for single rows. */
+    interface RowByRow {
+        /** Returns a result that the function has returned; null before the first. */
+        @Nullable
+        Object example();
+
+        /** Takes the results that are left when the next sink wants no more. They come before those of further rows. */
+        void keep(List<?> results);
+    }
+
+    private final SerializableFunction<?, ?> function;
+    private final ColumnSink calling;
+    private final RowByRow operator;
+    private final RowPacer pacer;
+    private final ColumnSink next;
+    private int[] positions = {};
+    private boolean isOff;
+
+    /** How rows like the last ones are unnested; the filter is null if they are not. */
+    private @Nullable ColumnRows planned;
+
+    private int list;
+    private @Nullable RowFilter filter;
+    private @Nullable UnnestedRows unnested;
+
+    /** @param calling calls the function for a row, and passes its results on */
+    UnnestSink(
+            SerializableFunction<?, ?> function,
+            ColumnSink calling,
+            RowByRow operator,
+            RowPacer pacer,
+            ColumnSink next) {
+        this.function = function;
+        this.calling = calling;
+        this.operator = operator;
+        this.pacer = pacer;
+        this.next = next;
+    }
+
+    @Override
+    public boolean accept(Object row) throws Exception {
+        return calling.accept(row);
+    }
+
+    @Override
+    public @Nullable BitSet componentsRead(ComponentReads reads) {
+        return calling.componentsRead(reads);
+    }
+
+    @Override
+    public PartsRead partsRead() {
+        return calling.partsRead();
+    }
+
+    @Override
+    public boolean endsInSingleRows() {
+        return true;
+    }
+
+    @Override
+    public int acceptAll(ColumnRows rows) throws Exception {
+        if (!rows.isLike(planned)) {
+            plan(rows);
+        }
+        RowFilter steps = filter;
+        ColumnRows elements =
+                isOff || steps == null || rows.size() > positions.length ? null : UnnestedRows.elementsOf(rows, list);
+        return steps == null || elements == null
+                ? calling.acceptAll(rows)
+                : unnest(rows, elements, steps.find(rows, 0, rows.size(), positions));
+    }
+
+    /** Chooses the first list that the function reads. */
+    private void plan(ColumnRows rows) {
+        planned = rows;
+        filter = null;
+        unnested = null;
+        Class<?>[] types = rows.records().form().types();
+        if (rows.isMapped()
+                || !rows.reads().rules().eliminatesCalls()
+                || !Arrays.asList(types).contains(List.class)) {
+            return;
+        }
+        BitSet read = rows.reads().components(function);
+        list = IntStream.range(0, types.length)
+                .filter(column -> types[column] == List.class && (read == null || read.get(column)))
+                .findFirst()
+                .orElse(-1);
+        filter = list < 0 ? null : RowFilter.of(rows).orElse(null);
+        positions = new int[Batch.MAX_ROWS];
+    }
+
+    private int unnest(ColumnRows rows, ColumnRows elements, int count) throws Exception {
+        for (int from = 0, to; from < count; from = to) {
+            UnnestedRows pairs = prepare(rows, elements);
+            to = pairs == null ? from : pairs.pair(rows, positions, from, count);
+            ColumnRows results = pairs == null || to == from ? null : pairs.evaluate(rows, elements);
+            isOff |= results == null && to > from;
+            to = results == null ? from + 1 : to;
+            int last = positions[to - 1] - rows.place(0);
+            if (!(pairs == null || results == null ? call(rows, last) : emit(results, pairs))) {
+                return ~(last + 1);
+            } else if (isOff) {
+                return last + 1;
+            }
+        }
+        return rows.size();
+    }
+
+    /** Returns null until a result has shown its class. */
+    private @Nullable UnnestedRows prepare(ColumnRows rows, ColumnRows elements) {
+        Object example = operator.example();
+        if (example != null && (unnested == null || !unnested.takes(elements))) {
+            unnested = UnnestedRows.of(rows, list, elements, function, example).orElse(null);
+            isOff = unnested == null;
+        }
+        return unnested;
+    }
+
+    private boolean call(ColumnRows rows, int index) throws FailedRowException {
+        try {
+            return rows.pushListener().pushed(1, calling.accept(rows.row(index)));
+        } catch (Exception e) {
+            throw rows.failed(index, e);
+        }
+    }
+
+    /** Attributes a failure to the input row, and returns whether the next sink wants more. */
+    private boolean emit(ColumnRows results, UnnestedRows pairs) throws Exception {
+        int taken;
+        try {
+            taken = pacer.offer(
+                    results.onPush((pushed, wantsMore) -> {
+                        isOff = true;
+                        return wantsMore;
+                    }),
+                    next);
+        } catch (FailedRowException e) {
+            throw new FailedRowException(pairs.parent(e.at()), e.reason());
+        }
+        boolean wantsMore = taken >= 0;
+        List<Object> rest = new ArrayList<>();
+        for (int pair = wantsMore ? taken : ~taken; pair < results.size(); pair++) {
+            isOff = true;
+            if (UnnestedRows.hasResult(results, pair) && wantsMore) {
+                try {
+                    wantsMore = next.accept(results.row(pair)) && pacer.tick();
+                } catch (Exception e) {
+                    throw new FailedRowException(pairs.parent(pair), e);
+                }
+            } else if (UnnestedRows.hasResult(results, pair)) {
+                rest.add(results.row(pair));
+            }
+        }
+        operator.keep(rest);
+        return wantsMore;
+    }
+}

@@ -1,0 +1,46 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a kernel once for each combination of its operands as long as they repeat, and then for each row. Its strings share a
+ * dictionary until then. Confined to the task's thread.
+ */
+final class MemoizedStep implements VectorProgram.Step {
+    private final ColumnFunction kernel;
+    private final int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
+    private @Nullable MemoizedColumns memo;
+
+    private MemoizedStep(List<RowForm> inputs, Class<?> type, ColumnFunction kernel) {
+        this.kernel = kernel;
+        this.memo = MemoizedColumns.ofValues(inputs, List.of(type), kernel);
+    }
+
+    /** @param kernel computes one column from the registers, and never returns null */
+    static Column compile(ExpressionCompiler compiler, Expression expression, ColumnFunction kernel) {
+        List<RowForm> inputs = expression.operands().stream()
+                .filter(operand -> !ExpressionCompiler.isLiteral(operand))
+                .map(compiler::compile)
+                .toList();
+        return new Column(
+                compiler.program.addMemoized(new MemoizedStep(inputs, expression.type(), kernel)), expression.type());
+    }
+
+    @Override
+    public Vector run(Vector[] registers, int count) {
+        Vector[] known = memo == null ? null : memo.compute(registers, count, allRows, count);
+        if (known != null) {
+            return known[0];
+        }
+        memo = null;
+        return Objects.requireNonNull(kernel.compute(registers, count, allRows, count))[0];
+    }
+}

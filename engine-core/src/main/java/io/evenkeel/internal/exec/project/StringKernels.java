@@ -1,0 +1,157 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.vector.Words;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The methods of {@link String} that run on bytes. Stateless. */
+final class StringKernels {
+    /** The result of a kernel that leaves a string to the method itself. */
+    static final long DECLINED = Long.MIN_VALUE;
+
+    private static final int MAX_INT_DIGITS = 9;
+    private static final int MAX_LONG_DIGITS = 18;
+
+    private StringKernels() {}
+
+    /** Computes a number from a string of ASCII, or a {@link #range} of it. */
+    @FunctionalInterface
+    interface Kernel {
+        /** The last two arguments are the operands after the string, if they are integers. */
+        long apply(byte[] bytes, int start, int end, int first, int second);
+    }
+
+    /** Returns null if there is no kernel. That of a case conversion returns the range to convert. */
+    static @Nullable Kernel of(Expression call) {
+        int separator =
+                call.operands().size() > 1 ? asciiCharacter(call.operands().get(1)) : -1;
+        return switch (call.signature()) {
+            case "String.length(String)" -> (bytes, start, end, first, second) -> (long) end - start;
+            case "String.substring(String,int)" ->
+                (bytes, start, end, from, second) -> substring(start, end, from, end - start);
+            case "String.substring(String,int,int)" -> (bytes, start, end, from, to) -> substring(start, end, from, to);
+            case "String.trim(String)" -> (bytes, start, end, first, second) -> trim(bytes, start, end);
+            case "String.indexOf(String,int)",
+                    "String.indexOf(String,String)",
+                    "String.indexOf(String,int,int)",
+                    "String.indexOf(String,String,int)" ->
+                separator < 0
+                        ? null
+                        : (bytes, start, end, first, from) -> {
+                            int found = find(bytes, start + Math.max(0, Math.min(from, end - start)), end, separator);
+                            return found == end ? -1 : found - start;
+                        };
+            case "String.lastIndexOf(String,int)", "String.lastIndexOf(String,String)" ->
+                separator < 0
+                        ? null
+                        : (bytes, start, end, first, second) -> (long) findLast(bytes, start, end, separator) - start;
+            case "Integer.parseInt(String)" ->
+                (bytes, start, end, first, second) -> parse(bytes, start, end, MAX_INT_DIGITS);
+            case "Long.parseLong(String)" ->
+                (bytes, start, end, first, second) -> parse(bytes, start, end, MAX_LONG_DIGITS);
+            case "String.toLowerCase(String)",
+                    "String.toUpperCase(String)",
+                    "String.toLowerCase(String,Locale)",
+                    "String.toUpperCase(String,Locale)" ->
+                hasAsciiCases(call) ? (bytes, start, end, first, second) -> range(start, end) : null;
+            case Expression.SPLIT_PART + "(String,int,int,int)" -> {
+                int limit = (int) ExpressionCompiler.literal(call.operands().get(3));
+                yield (bytes, start, end, first, index) -> part(bytes, start, end, separator, index, limit);
+            }
+            default -> null;
+        };
+    }
+
+    /** Returns the start of a range in the high half, and its length in the low half. */
+    private static long range(int start, int end) {
+        return (long) start << Integer.SIZE | (end - start);
+    }
+
+    /** Returns the one ASCII character that a constant has, or -1. */
+    private static int asciiCharacter(Value value) {
+        Object constant = ExpressionCompiler.isLiteral(value) ? ExpressionCompiler.literal(value) : null;
+        int code = constant instanceof Integer number
+                ? number
+                : constant instanceof String text && text.length() == 1 ? text.charAt(0) : -1;
+        return code >= 0 && code <= Byte.MAX_VALUE ? code : -1;
+    }
+
+    /** Turkish and Azerbaijani have other cases of the letter i. */
+    private static boolean hasAsciiCases(Expression call) {
+        Locale locale = call.operands().size() == 1
+                ? Locale.getDefault()
+                : (Locale) ExpressionCompiler.literal(call.operands().get(1));
+        return "i".toUpperCase(locale).equals("I");
+    }
+
+    private static long substring(int start, int end, int from, int to) {
+        return from >= 0 && from <= to && to <= end - start ? range(start + from, start + to) : DECLINED;
+    }
+
+    private static long trim(byte[] bytes, int start, int end) {
+        int from = start;
+        int to = end;
+        while (from < to && bytes[from] <= ' ') {
+            from++;
+        }
+        while (from < to && bytes[to - 1] <= ' ') {
+            to--;
+        }
+        return range(from, to);
+    }
+
+    /** Returns the first position of a character, or {@code end}. */
+    private static int find(byte[] bytes, int start, int end, int character) {
+        int at = start;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            long matches = Words.zeros(Words.get(bytes, at) ^ (character * Words.ONES));
+            if (matches != 0) {
+                return at + Long.numberOfTrailingZeros(matches) / Byte.SIZE;
+            }
+        }
+        while (at < end && bytes[at] != character) {
+            at++;
+        }
+        return at;
+    }
+
+    private static int findLast(byte[] bytes, int start, int end, int character) {
+        int at = end - 1;
+        while (at >= start && bytes[at] != character) {
+            at--;
+        }
+        return at;
+    }
+
+    private static long parse(byte[] bytes, int start, int end, int maxDigits) {
+        long number = 0;
+        for (int at = start; at < end; at++) {
+            if (bytes[at] < '0' || bytes[at] > '9') {
+                return DECLINED;
+            }
+            number = 10 * number + bytes[at] - '0';
+        }
+        return end > start && end - start <= maxDigits ? number : DECLINED;
+    }
+
+    /** Returns an element of {@link String#split}. It works on any UTF-8, and declines if there is no such element. */
+    private static long part(byte[] bytes, int start, int end, int separator, int index, int limit) {
+        int from = start;
+        for (int skipped = 0; skipped < index && from <= end; skipped++) {
+            from = find(bytes, from, end, separator) + 1;
+        }
+        if (index < 0 || from > end || (limit > 0 && index >= limit)) {
+            return DECLINED;
+        }
+        int content = from;
+        while (content < end && bytes[content] == separator) {
+            content++;
+        }
+        boolean isRemoved = limit == 0 && content == end && end > start; // as trailing empty strings are
+        return isRemoved
+                ? DECLINED
+                : range(from, limit > 0 && index == limit - 1 ? end : find(bytes, from, end, separator));
+    }
+}

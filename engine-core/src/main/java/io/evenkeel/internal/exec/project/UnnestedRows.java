@@ -1,0 +1,154 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Struct;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the function of a {@code flatMap} on vectors, for rows of one form. It pairs each row with every element of one
+ * of its lists, or once with none, and applies a {@link VectorizedFunction} to these pairs. Confined to the task's thread.
+ */
+public final class UnnestedRows {
+    private final int list;
+    private final RowForm elementForm;
+    private final VectorizedFunction function;
+    private final RecordLoops results;
+
+    /** Selects the pairs that have a result, by the first column. */
+    private final List<RowWork.Step> selection;
+
+    /** The columns of the rows followed by those of the elements, and the positions of each pair in both. */
+    private final Vector[] pairs;
+
+    private final int[] parents = new int[Batch.MAX_ROWS];
+    private final int[] children = new int[Batch.MAX_ROWS];
+    private final int[] allPairs = IntStream.range(0, Batch.MAX_ROWS).toArray();
+    private int size;
+    private boolean selects;
+
+    private UnnestedRows(
+            ColumnRows rows, int list, ColumnRows elements, SerializableFunction<?, ?> expansion, RowForm resultForm) {
+        this.list = list;
+        this.elementForm = elements.records().form();
+        RowForm both = Struct.pair(rows.records().form(), elementForm.moved(rows.columns().length));
+        this.function = new VectorizedFunction(
+                both,
+                answers -> LambdaAnalyzer.trace(expansion, both, new Column(list, List.class), answers),
+                Struct.pair(new Column(0, int.class), resultForm),
+                0);
+        this.results = rows.records().on(resultForm);
+        this.selection = new PendingSteps(List.of(RowWork.Step.selecting(0, results)));
+        this.pairs = new Vector[rows.columns().length + elements.columns().length];
+        Arrays.setAll(pairs, column -> new Vector());
+    }
+
+    /** Returns the evaluator for results like an example; empty unless they are single values or records of such. */
+    public static Optional<UnnestedRows> of(
+            ColumnRows rows, int list, ColumnRows elements, SerializableFunction<?, ?> expansion, Object example) {
+        return Optional.ofNullable(formOf(Object.class, example, new AtomicInteger(1), 0))
+                .map(form -> new UnnestedRows(rows, list, elements, expansion, form));
+    }
+
+    private static @Nullable RowForm formOf(
+            Class<?> declared, @Nullable Object example, AtomicInteger columns, int depth) {
+        Class<?> type = declared == Object.class && example != null ? example.getClass() : declared;
+        if (columns.get() + depth > VectorizedFunction.MAX_COLUMNS) {
+            return null;
+        } else if (Primitives.unbox(type).isPrimitive()
+                || type == String.class
+                || LogicalType.of(type).isPresent()) {
+            // The numbers of a pair are hardly ever null, and are cheaper without a flag.
+            return RowForm.ofDeclared(
+                    declared == Object.class ? Primitives.unbox(type) : type, columns::getAndIncrement);
+        } else if (example == null || RecordLoops.of(type).isEmpty()) {
+            return null;
+        }
+        RecordShape shape = RecordShape.of(type);
+        List<RowForm> parts = new ArrayList<>();
+        for (RecordShape.Component component : shape.components()) {
+            RowForm part = formOf(component.type(), component.valueOf(example), columns, depth + 1);
+            if (part == null) {
+                return null;
+            }
+            parts.add(part);
+        }
+        return new Struct(shape, parts);
+    }
+
+    /** Returns the elements of a column of lists; null unless they are in child vectors. */
+    public static @Nullable ColumnRows elementsOf(ColumnRows rows, int list) {
+        return rows.columns()[list].dictionary().listElements() instanceof ListElements elements
+                ? elements.rows()
+                : null;
+    }
+
+    public boolean takes(ColumnRows elements) {
+        return elements.records().form().equals(elementForm);
+    }
+
+    /** Pairs as many of the rows at {@code positions[from..to)} as fit into a batch and have their elements in vectors. Returns the index after the last. */
+    public int pair(ColumnRows rows, int[] positions, int from, int to) {
+        Dictionary lists = rows.columns()[list].dictionary();
+        long[] ids = rows.columns()[list].words(rows.end());
+        size = 0;
+        for (int index = from; index < to; index++) {
+            int id = (int) ids[positions[index]];
+            int length = lists.length(id);
+            int first = length == 0 ? 0 : lists.start(id);
+            int end = first + Math.max(1, length);
+            if (size + end - first > Batch.MAX_ROWS || lists.listSize(id) != length) {
+                return index;
+            }
+            for (int child = first; child < end; child++) {
+                parents[size] = positions[index];
+                children[size++] = child;
+            }
+        }
+        return to;
+    }
+
+    /** Returns the results of the last pairs, or null if the function has to be called. */
+    public @Nullable ColumnRows evaluate(ColumnRows rows, ColumnRows elements) {
+        int width = rows.columns().length;
+        for (int column = 0; column < pairs.length; column++) {
+            Vector source = column < width ? rows.columns()[column] : elements.columns()[column - width];
+            int[] positions = column < width ? parents : children;
+            pairs[column].defer(into -> into.pick(source, positions, 0, size));
+        }
+        Vector[] columns = function.compute(pairs, size, allPairs, size);
+        if (columns == null) {
+            return null;
+        }
+        ColumnRows all = new ColumnRows(results, columns, size, null);
+        // Later steps are planned anew whenever the pending ones change, so the selection stays once it was needed.
+        selects |= !columns[0].isAlwaysSet();
+        return selects ? all.with(columns, selection, results) : all;
+    }
+
+    /** Returns whether one of the last pairs has a result. */
+    public static boolean hasResult(ColumnRows results, int pair) {
+        return results.columns()[0].get(pair) != 0;
+    }
+
+    /** Returns the position of the row of one of the last pairs. */
+    public int parent(int pair) {
+        return parents[pair];
+    }
+}

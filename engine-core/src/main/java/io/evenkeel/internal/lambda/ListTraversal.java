@@ -1,0 +1,251 @@
+package io.evenkeel.internal.lambda;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.lambda.Value.Container;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.record.Pair;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.analysis.Frame;
+
+/**
+ * Models a traced function that goes once through a list of its row, and returns a list with at most one result for each
+ * element, as SQL's {@code UNNEST} does. It understands a stream with {@code map} and {@code filter}, {@code forEach}, and a
+ * for-each loop that adds to an {@code ArrayList}. Confined to one thread.
+ *
+ * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave all
+ * variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
+ */
+final class ListTraversal {
+    /** The input is a pair of the function's argument and an element. */
+    static final Input ARGUMENT = Input.ROW.part(PartsRead.KEY, Object.class);
+
+    private static final Input ELEMENT = Input.ROW.part(PartsRead.VALUE, Object.class);
+
+    /** Stand for the one iterator, the one list of results of a loop or a stream, and the collector of a list. */
+    private static final Value ITERATOR = new Container(Iterator.class, Special.UNSET, null);
+
+    private static final Value RESULTS = new Container(ArrayList.class, Special.UNSET, null);
+    private static final Value COLLECTED = new Container(List.class, Special.UNSET, null);
+    private static final Value TO_LIST = new Value.Callbacks(Collector.class, List.of());
+
+    private enum State {
+        UNUSED,
+        STREAMING,
+        BEFORE_LOOP,
+        BEFORE_NEXT,
+        IN_LOOP,
+        IN_CALLBACK,
+        DONE
+    }
+
+    private final ExecutionPath path;
+    private final InputShape list;
+    private State state = State.UNUSED;
+    private boolean hasResults;
+
+    /** The list of the row, or the latest stream of it. */
+    private Value source = Special.UNSET;
+
+    /** The element as far as it has got, and what was added to the results; null for none. */
+    private @Nullable Value element;
+
+    private @Nullable Value added;
+
+    /** The call of {@code hasNext} that starts the loop, its frame, and a copy of that before the first iteration. */
+    private @Nullable AbstractInsnNode header;
+
+    private @Nullable Frame<Value> frame;
+    private @Nullable Frame<Value> before;
+    private boolean isAtHeader;
+
+    ListTraversal(ExecutionPath path, InputShape list) {
+        this.path = path;
+        this.list = list;
+    }
+
+    /** Returns a pair of 1 and the result for the element, or of 0 if there is none; null if the function returned something else. */
+    @Nullable
+    Value outcome(Value returned) {
+        if (state == State.UNUSED && isList(returned) && !path.findings.isNullable(returned)) {
+            return pair(first(returned));
+        } else if (state != State.UNUSED && state != State.DONE) {
+            return null;
+        } else if (returned instanceof Value.Captured constant
+                && ConstantClasses.isHolder(constant.type())
+                && constant.object() instanceof Collection<?> values
+                && values.isEmpty()) {
+            return pair(null);
+        }
+        return returned.equals(RESULTS) || returned.equals(COLLECTED) ? pair(added) : null;
+    }
+
+    private static Value pair(@Nullable Value result) {
+        return new Value.Struct(
+                Pair.class,
+                List.of(
+                        new Value.Constant(result == null ? 0 : 1, int.class),
+                        result == null ? Special.UNREAD : result));
+    }
+
+    boolean isInLoop() {
+        return state == State.IN_LOOP;
+    }
+
+    /** Sees each instruction before it is executed. */
+    @SuppressWarnings("ReferenceEquality") // the same instruction in the same call
+    void visit(AbstractInsnNode next, Frame<Value> current) {
+        boolean isTest = next instanceof MethodInsnNode call
+                && call.name.equals("hasNext")
+                && call.owner.equals("java/util/Iterator");
+        if (isTest && state == State.BEFORE_LOOP) {
+            header = next;
+            frame = current;
+            before = new Frame<>(current);
+        }
+        Frame<Value> first = before;
+        isAtHeader = next == header
+                && current == frame
+                && first != null
+                && current.getStackSize() == 1
+                && IntStream.range(0, first.getLocals())
+                        .allMatch(i -> first.getLocal(i) == Special.UNSET
+                                || first.getLocal(i).equals(current.getLocal(i)));
+    }
+
+    /** Returns the list of results if that is what a constructor creates; otherwise null. */
+    @Nullable
+    Value construct(Class<?> type, List<Value> arguments) {
+        boolean isEmpty = arguments.stream()
+                .allMatch(capacity ->
+                        capacity instanceof Value.Expression size && size.name().equals(Value.Expression.SIZE));
+        if (type != ArrayList.class || !isEmpty || hasResults || state != State.UNUSED) {
+            return null;
+        }
+        hasResults = true;
+        return RESULTS;
+    }
+
+    /** Returns the result of a call that is a part of the traversal; otherwise null. */
+    @SuppressWarnings("ReferenceEquality") // each stream can be used once
+    @Nullable
+    Value call(Calls calls, Method method, List<Value> arguments) {
+        String name = method.getName();
+        if (!ClassFiles.isJdk(method.getDeclaringClass())) {
+            return null;
+        } else if (Modifier.isStatic(method.getModifiers())) {
+            return method.getDeclaringClass() == Collectors.class && name.equals("toList")
+                    ? TO_LIST
+                    : method.getDeclaringClass() == Collections.class && name.equals("emptyList")
+                            ? new Value.Captured(List.of())
+                            : null;
+        }
+        Value receiver = arguments.get(0);
+        Value last = arguments.get(arguments.size() - 1);
+        if (state == State.UNUSED && isList(receiver)) {
+            return ofList(calls, name, receiver, last);
+        } else if (state == State.STREAMING && receiver == source) {
+            return ofStream(calls, name, last);
+        } else if (receiver.equals(ITERATOR)) {
+            return ofIterator(name);
+        } else if (receiver.equals(RESULTS)
+                && name.equals("add")
+                && arguments.size() == 2
+                && added == null
+                && (state == State.IN_LOOP || state == State.IN_CALLBACK)) {
+            added = last;
+            return new Value.Constant(1, boolean.class);
+        }
+        return null;
+    }
+
+    private @Nullable Value ofList(Calls calls, String name, Value receiver, Value argument) {
+        if (name.equals("iterator")) {
+            state = State.BEFORE_LOOP;
+            source = receiver;
+            return ITERATOR;
+        } else if (name.equals("stream")) {
+            element = first(receiver);
+            return newStream();
+        } else if (name.equals("forEach") && argument instanceof Value.Closure) {
+            element = first(receiver);
+            state = State.IN_CALLBACK;
+            if (element != null) {
+                apply(calls, Consumer.class, argument, element);
+            }
+            state = State.DONE;
+            return new Value.Computed(void.class);
+        }
+        return null;
+    }
+
+    private @Nullable Value ofStream(Calls calls, String name, Value argument) {
+        Value current = element;
+        source = Special.UNSET;
+        if (name.equals("map") && argument instanceof Value.Closure) {
+            element = current == null ? null : apply(calls, Function.class, argument, current);
+            return newStream();
+        } else if (name.equals("filter") && argument instanceof Value.Closure) {
+            element = current != null && path.holds(apply(calls, Predicate.class, argument, current), sign -> sign != 0)
+                    ? current
+                    : null;
+            return newStream();
+        } else if (!hasResults && (name.equals("toList") || (name.equals("collect") && argument.equals(TO_LIST)))) {
+            state = State.DONE;
+            added = current;
+            return COLLECTED;
+        }
+        return null;
+    }
+
+    private @Nullable Value ofIterator(String name) {
+        if (name.equals("hasNext") && isAtHeader && (state == State.BEFORE_LOOP || state == State.IN_LOOP)) {
+            element = state == State.BEFORE_LOOP ? first(source) : null;
+            state = element == null ? State.DONE : State.BEFORE_NEXT;
+            return new Value.Constant(element == null ? 0 : 1, boolean.class);
+        } else if (name.equals("next") && state == State.BEFORE_NEXT) {
+            state = State.IN_LOOP;
+            return element;
+        }
+        return null;
+    }
+
+    private Value newStream() {
+        state = State.STREAMING;
+        source = new Container(Stream.class, Special.UNSET, null);
+        return source;
+    }
+
+    @CanIgnoreReturnValue
+    private static Value apply(Calls calls, Class<?> type, Value function, Value argument) {
+        return calls.virtual(MethodResolver.functionalMethod(type), List.of(function, argument));
+    }
+
+    private boolean isList(Value value) {
+        return value instanceof Input && list.equals(path.shapeOf(value));
+    }
+
+    /** Returns the element, or null if the list is empty. */
+    private @Nullable Value first(Value ofRow) {
+        return Objects.requireNonNull(path.expressions).isEmpty(ofRow) ? null : path.findings.typed(ELEMENT);
+    }
+}
