@@ -12,7 +12,9 @@ final class BatchFrames {
     private final WindowCall.Aggregation call;
     private final BatchFrameEdge start;
     private final BatchFrameEdge end;
-    private final @Nullable PrefixSums sums;
+
+    /** Null if the combiner has to add the values. One such batch suggests that later ones are like it. */
+    private @Nullable PrefixSums sums;
 
     /** The edges of each row's frame in the last batch. */
     private int[] firsts = {};
@@ -43,6 +45,7 @@ final class BatchFrames {
     Evaluator ofBatch(Batch rows) {
         PrefixSums totals = sums;
         if (totals == null || !totals.load(rows)) {
+            sums = null;
             return null;
         }
         return (position, key) -> {
