@@ -118,11 +118,17 @@ final class UnnestSink implements ColumnSink {
         for (int from = 0, to; from < count; from = to) {
             UnnestedRows pairs = prepare(rows, elements);
             to = pairs == null ? from : pairs.pair(rows, positions, from, count);
-            ColumnRows results = pairs == null || to == from ? null : pairs.evaluate(rows, elements);
-            isOff |= results == null && to > from;
-            to = results == null ? from + 1 : to;
+            ColumnRows results = (pairs == null || to == from) ? null : pairs.evaluate(rows, elements);
+            boolean wantsMore;
+            if (pairs != null && results != null) {
+                wantsMore = emit(results, pairs);
+            } else {
+                isOff |= to > from; // the function has given up, rather than one list
+                to = from + 1;
+                wantsMore = call(rows, positions[from] - rows.place(0));
+            }
             int last = positions[to - 1] - rows.place(0);
-            if (!(pairs == null || results == null ? call(rows, last) : emit(results, pairs))) {
+            if (!wantsMore) {
                 return ~(last + 1);
             } else if (isOff) {
                 return last + 1;
