@@ -119,7 +119,7 @@ final class Reductions {
                     session,
                     merge.callSite(),
                     reduce.operator(),
-                    sides(merge, reduce),
+                    sides(session, merge, reduce, partitions),
                     resized(reduce.operator(), found, partitions));
         }
         throw new EngineException(
@@ -139,8 +139,9 @@ final class Reductions {
         return isInherited ? new Partitioning.Hash(partitions, true) : partitioning.withPartitions(partitions);
     }
 
-    /** Returns the original sides, before any was shuffled to match the others. */
-    private static List<Side> sides(MergeNode merge, ReduceInPlace reduce) {
+    /** Returns the original sides, before any was shuffled to match the others. A join of the same call is replanned too. */
+    @SuppressWarnings("ReferenceEquality") // two calls may stand in one line
+    private static List<Side> sides(EngineSession session, MergeNode merge, ReduceInPlace reduce, int partitions) {
         Optional<Combiner<Object, Object>> combiner =
                 reduce.combinesOnMapSide() && reduce.operator() instanceof ReduceOperator.Aggregate aggregate
                         ? Optional.of(aggregate.combiner())
@@ -149,6 +150,9 @@ final class Reductions {
         for (int number = 0; number < merge.inputs().size(); number++) {
             PlanNode input = merge.inputs().get(number);
             KeyedSide side = reduce.sides().get(number);
+            if (input instanceof ReduceNode && input.callSite() == merge.callSite() && !merge.shuffles(number)) {
+                input = repartitioned(session, input, partitions);
+            }
             sides.add(
                     merge.shuffles(number)
                             ? Side.of(((ReduceNode) input).exchanges().get(0))

@@ -392,5 +392,12 @@ final class ColumnarOperatorsTest {
 
         assertThat(common.collect()).containsExactlyInAnyOrder(null, "é1");
         assertThat(common.explain()).contains("in place").doesNotContain("cogroup");
+        for (Dataset<String> resized : List.of(
+                common.withPartitions(1),
+                common.withPartitions(5),
+                common.withPartitions(2).withPartitions(3))) {
+            assertThat(resized.collect()).containsExactlyInAnyOrder(null, "é1");
+            assertThat(resized.explain()).contains("in place");
+        }
     }
 }

@@ -32,7 +32,9 @@ public final class MergeNode extends PlanNode {
     /** Returns whether this node's own operation has shuffled an input to the partitions of the others. */
     @SuppressWarnings("ReferenceEquality") // the nodes of one call share their call site
     public boolean shuffles(int input) {
-        return inputs().get(input) instanceof ReduceNode reader && reader.callSite() == callSite();
+        return inputs().get(input) instanceof ReduceNode reader
+                && reader.callSite() == callSite()
+                && reader.exchanges().size() == 1;
     }
 
     @Override
