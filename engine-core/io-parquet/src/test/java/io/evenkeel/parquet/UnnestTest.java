@@ -3,6 +3,7 @@ package io.evenkeel.parquet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
@@ -215,5 +216,34 @@ final class UnnestTest {
                         .distinct()
                         .count())
                 .hasRootCauseInstanceOf(NullPointerException.class);
+    }
+
+    @Test
+    void aTaskCanBeSplitWithinABatch() {
+        LongAdder subtasks = new LongAdder();
+        try (EngineSession splitting = EngineSession.builder()
+                .master("local[2]")
+                .config("evenkeel.stragglers.forcedRows", "300")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskEnded ended
+                            && ended.task().attempt().isSubtask()) {
+                        subtasks.increment();
+                    }
+                })
+                .build()) {
+            String input = directory.resolve("one-batch").toString();
+            List<Order> orders = ALL.subList(0, 1_000);
+            ParquetFiles.write(session.of(orders).coalesce(1), input).saveRecords(Order.class);
+
+            assertThat(ParquetFiles.read(splitting, input)
+                            .records(Order.class)
+                            .flatMap(Order::items)
+                            .summarize(Aggregators.sumLong(Item::quantity)))
+                    .contains(orders.stream()
+                            .flatMap(order -> order.items().stream())
+                            .mapToLong(Item::quantity)
+                            .sum());
+        }
+        assertThat(subtasks.sum()).isPositive();
     }
 }

@@ -60,6 +60,11 @@ public final class RowPacer {
             }
 
             @Override
+            public boolean passedInColumns(int count) {
+                return tick(count) && upstream.passedInColumns(count);
+            }
+
+            @Override
             public int rowsAtATime() {
                 return Math.min(countdown, upstream.rowsAtATime());
             }

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.PushListener;
 import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.UnnestedRows;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * takes the results one at a time. Confined to the task's thread.
  */
 final class UnnestSink implements ColumnSink {
+    /** A slow task can be split after this many input rows. */
+    private static final int MIN_PACED_ROWS = 128;
+
     /** The operator, which calls the function for single rows. */
     interface RowByRow {
         /** Returns a result that the function has returned; null before the first. */
@@ -115,13 +119,15 @@ final class UnnestSink implements ColumnSink {
     }
 
     private int unnest(ColumnRows rows, ColumnRows elements, int count) throws Exception {
+        PushListener listener = rows.pushListener();
         for (int from = 0, to; from < count; from = to) {
             UnnestedRows pairs = prepare(rows, elements);
-            to = pairs == null ? from : pairs.pair(rows, positions, from, count);
+            int wanted = Math.min(count - from, Math.max(MIN_PACED_ROWS, listener.rowsAtATime()));
+            to = pairs == null ? from : pairs.pair(rows, positions, from, from + wanted);
             ColumnRows results = (pairs == null || to == from) ? null : pairs.evaluate(rows, elements);
             boolean wantsMore;
             if (pairs != null && results != null) {
-                wantsMore = emit(results, pairs);
+                wantsMore = emit(results, pairs) && listener.passedInColumns(to - from);
             } else {
                 isOff |= to > from; // the function has given up, rather than one list
                 to = from + 1;

@@ -9,6 +9,11 @@ public interface PushListener {
     /** Counts some rows, and returns whether more may follow. None may unless their sink wants more. */
     boolean pushed(int rows, boolean wantsMore);
 
+    /** Counts some rows that were passed on in columns, ahead of the rest of their batch. Returns whether more may follow. */
+    default boolean passedInColumns(int rows) {
+        return true;
+    }
+
     /** Returns the largest number of rows for the next call of {@link #pushed}, at least 1. */
     default int rowsAtATime() {
         return Integer.MAX_VALUE;
