@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The analysis starts at the interface method that the engine calls, and follows a call only if {@link
  * MethodResolver} proves its target. Any other call reads all of its arguments and makes the function impure. The work
  * is bounded, and a failure of the analysis makes the whole function opaque: it reads everything, is impure and may
- * throw. No user code runs, except that a {@link #decision} reads the constants of the classes whose code it follows.
+ * throw. No user code runs, except that a {@link #decision} or a trace reads the constants of the classes whose code it follows.
  */
 public final class LambdaAnalyzer {
 

@@ -41,7 +41,6 @@ final class ComputedStep {
         this.evaluator = new FunctionEvaluator(rows.records(), function, computed);
         this.computed = computed;
         this.conditions = conditions;
-
         this.steps = rows.steps().isEmpty()
                 ? List.of()
                 : List.of(RowWork.Step.selecting(

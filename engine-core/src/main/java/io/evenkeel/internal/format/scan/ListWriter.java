@@ -15,7 +15,6 @@ import java.util.List;
 public final class ListWriter implements ListElements {
     private final ComponentWriter column;
     private final ScanVectors child;
-
     private int size;
 
     ListWriter(ComponentWriter column, ScanLayout elements) {
