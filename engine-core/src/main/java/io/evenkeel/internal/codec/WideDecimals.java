@@ -22,6 +22,11 @@ public final class WideDecimals {
 
     private WideDecimals() {}
 
+    /** Returns ten to the power of 0 to 18. */
+    public static long powerOfTen(int exponent) {
+        return POWERS[exponent];
+    }
+
     /** Returns the number of digits of a number that is not negative. */
     public static int digits(long number) {
         int fewer = ((Long.SIZE - Long.numberOfLeadingZeros(number)) * 1_233) >>> 12; // times log10(2)

@@ -1,19 +1,18 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.format.file.FieldValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.function.IntConsumer;
-import java.util.stream.LongStream;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /** Rescales decimals to the type of a column, and adds them to its encoder. Nothing is rounded. Confined to one thread. */
 final class DecimalEncoding {
     private static final int INT_DIGITS = 9;
     private static final int LONG_DIGITS = 18;
-    private static final long[] POWERS =
-            LongStream.iterate(1, power -> 10 * power).limit(LONG_DIGITS + 1).toArray();
+
     private static final LogicalType WORDS = LogicalType.of(BigDecimal.class).orElseThrow();
 
     private final int precision;
@@ -66,11 +65,11 @@ final class DecimalEncoding {
         if (zeros < 0 || zeros > Math.min(precision, LONG_DIGITS)) {
             return false;
         }
-        long limit = POWERS[Math.min(precision - (int) zeros, LONG_DIGITS)];
+        long limit = WideDecimals.powerOfTen(Math.min(precision - (int) zeros, LONG_DIGITS));
         if (unscaled >= limit || unscaled <= -limit) {
             return false;
         }
-        long factor = POWERS[(int) zeros];
+        long factor = WideDecimals.powerOfTen((int) zeros);
         store(Math.multiplyHigh(unscaled, factor), unscaled * factor, valueScale);
         return true;
     }

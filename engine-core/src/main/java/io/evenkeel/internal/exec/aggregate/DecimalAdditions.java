@@ -2,6 +2,8 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -14,7 +16,7 @@ import java.util.List;
 
 /** Runs a reduce function that is proven to be {@code BigDecimal::add} on the words of its values and states. Stateless. */
 final class DecimalAdditions {
-    private static final long MAX_UNSCALED = 999_999_999_999_999_999L;
+    private static final long MAX_UNSCALED = WideDecimals.powerOfTen(LogicalType.MAX_DECIMAL_DIGITS) - 1;
 
     private DecimalAdditions() {}
 

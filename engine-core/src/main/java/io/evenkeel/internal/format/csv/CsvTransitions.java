@@ -1,7 +1,7 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.internal.format.csv.CsvState.ByteClass;
-import io.evenkeel.internal.format.text.ByteSearch;
+import io.evenkeel.internal.vector.ByteSearch;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.internal.format.scan.Slices;
-import io.evenkeel.internal.format.text.ByteSearch;
+import io.evenkeel.internal.vector.ByteSearch;
 
 /**
  * The offsets of the fields of many rows in a buffer. It stops before the first row that needs the slow path: one with

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.internal.format.scan.Slices;
-import io.evenkeel.internal.format.text.ByteSearch;
 import io.evenkeel.internal.format.text.CanonicalTimes;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.internal.vector.ByteSearch;
 import io.evenkeel.record.ColumnType;
 import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;

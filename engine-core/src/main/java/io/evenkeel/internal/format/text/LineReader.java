@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.format.compression.ByteFeed;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.HeapLimit;
+import io.evenkeel.internal.vector.ByteSearch;
 import io.evenkeel.text.LineEnding;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

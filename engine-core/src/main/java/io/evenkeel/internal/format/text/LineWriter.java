@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.vector.ByteSearch;
 import io.evenkeel.text.Malformed;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.format.file.CompressionDetector;
 import io.evenkeel.internal.format.file.InputFile;
+import io.evenkeel.internal.vector.ByteSearch;
 import io.evenkeel.text.LineEnding;
 import java.io.Serializable;
 import java.nio.charset.Charset;

@@ -11,7 +11,6 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.UUID;
-import java.util.stream.LongStream;
 import tools.jackson.core.io.NumberOutput;
 
 /**
@@ -23,8 +22,6 @@ public final class WordText {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long FIRST_DAY = LocalDate.of(0, 1, 1).toEpochDay();
     private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
-    private static final long[] POWERS =
-            LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
 
     /** {@code BigDecimal.toString} uses no exponent if one of this many digits after the point is significant. */
     private static final int MAX_SCALE = 6;
@@ -89,19 +86,19 @@ public final class WordText {
 
     private static boolean appendDecimal(long unscaled, long scale, ByteWriter out) {
         if (scale < 0
-                || scale >= POWERS.length
+                || scale > LogicalType.MAX_DECIMAL_DIGITS
                 || unscaled == Long.MIN_VALUE
-                || (scale > MAX_SCALE && Math.abs(unscaled) < POWERS[(int) scale - MAX_SCALE])) {
+                || (scale > MAX_SCALE && Math.abs(unscaled) < WideDecimals.powerOfTen((int) scale - MAX_SCALE))) {
             return false;
         }
         if (unscaled < 0) {
             out.writeByte('-');
         }
         long magnitude = Math.abs(unscaled);
-        long whole = scale == 0 ? magnitude : magnitude / POWERS[(int) scale];
+        long whole = scale == 0 ? magnitude : magnitude / WideDecimals.powerOfTen((int) scale);
         appendDigits(whole, WideDecimals.digits(whole), out);
         if (scale > 0) {
-            appendPart('.', magnitude - whole * POWERS[(int) scale], (int) scale, out);
+            appendPart('.', magnitude - whole * WideDecimals.powerOfTen((int) scale), (int) scale, out);
         }
         return true;
     }
@@ -189,7 +186,7 @@ public final class WordText {
         appendWord(clock + (':' - '0') * (1L << 16 | 1L << 40), Long.BYTES, out);
         if (nanos != 0) {
             int digits = nanos % 1_000 != 0 ? 9 : nanos % 1_000_000 != 0 ? 6 : 3;
-            appendPart('.', nanos / POWERS[9 - digits], digits, out);
+            appendPart('.', nanos / WideDecimals.powerOfTen(9 - digits), digits, out);
         }
         return true;
     }

@@ -1,15 +1,10 @@
-package io.evenkeel.internal.format.text;
+package io.evenkeel.internal.vector;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.evenkeel.internal.vector.Words.HIGH_BITS;
+import static io.evenkeel.internal.vector.Words.ONES;
 
 /** Finds and counts bytes of a value, eight bytes at a step. Stateless. */
 public final class ByteSearch {
-
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private ByteSearch() {}
 
@@ -18,7 +13,7 @@ public final class ByteSearch {
         long values = value * ONES;
         int at = from;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            long zeroWhereFound = (long) LONGS.get(bytes, at) ^ values;
+            long zeroWhereFound = Words.get(bytes, at) ^ values;
             long found = (zeroWhereFound - ONES) & ~zeroWhereFound & HIGH_BITS;
             if (found != 0) {
                 // Below the lowest set bit the test has no false hits.
@@ -39,7 +34,7 @@ public final class ByteSearch {
         int count = 0;
         int at = from;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            long zeroWhereFound = (long) LONGS.get(bytes, at) ^ values;
+            long zeroWhereFound = Words.get(bytes, at) ^ values;
             long others = ((zeroWhereFound & ~HIGH_BITS) + ~HIGH_BITS) | zeroWhereFound;
             count += Long.bitCount(~others & HIGH_BITS);
         }
@@ -50,12 +45,12 @@ public final class ByteSearch {
     }
 
     /** Returns the index of the first occurrence of either byte, like {@link #find}. */
-    static int findEither(byte value, byte other, byte[] bytes, int from, int end) {
+    public static int findEither(byte value, byte other, byte[] bytes, int from, int end) {
         long values = value * ONES;
         long others = other * ONES;
         int at = from;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            long word = (long) LONGS.get(bytes, at);
+            long word = Words.get(bytes, at);
             long zeroForValue = word ^ values;
             long zeroForOther = word ^ others;
             long foundValue = (zeroForValue - ONES) & ~zeroForValue;

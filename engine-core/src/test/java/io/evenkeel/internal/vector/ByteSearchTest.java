@@ -1,4 +1,4 @@
-package io.evenkeel.internal.format.text;
+package io.evenkeel.internal.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
