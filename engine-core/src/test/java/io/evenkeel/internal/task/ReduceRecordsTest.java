@@ -337,7 +337,7 @@ class ReduceRecordsTest {
         }
 
         private boolean matches(Pair<Integer, String> row, List<Pair<Integer, String>> others) {
-            return (row.key() != null || type().matchesNull())
+            return (row.key() != null || type() == JoinType.SUBTRACT || type() == JoinType.INTERSECT)
                     && others.stream().anyMatch(other -> Objects.equals(other.key(), row.key()));
         }
 

@@ -3,8 +3,17 @@ package io.evenkeel.internal.exec.aggregate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.BatchBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Only a function that adds its two decimals is replaced. */
@@ -30,5 +39,22 @@ final class DecimalAdditionsTest {
                 .isFalse();
         assertThat(isReplaced((sum, next) -> next.signum() >= 0 ? sum.add(next) : sum))
                 .isFalse();
+    }
+
+    @Test
+    void rowsAreAddedUpToTheFirstThatNeedsTheFunction() {
+        for (String last : List.of("0.5", "9999999999999999.99")) {
+            BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+            Stream.of("1.50", "7", "-0.25", last).map(BigDecimal::new).forEach(builder::add);
+            ColumnRows decimals = new BatchView(builder.rowType()).of(builder.build());
+            RowValues rows = new RowValues(RowWork.ofSteps(List.of()), 4);
+            rows.takeAll(0, 4);
+            rows.leave(Map.of(), decimals.columns());
+            long[] states = new long[4];
+
+            assertThat(DecimalAdditions.addAll(decimals.records().form(), rows, 0, new int[] {~0, ~1, 0, 0}, states))
+                    .isEqualTo(3);
+            assertThat(states).containsExactly(125, 2, 7, 0);
+        }
     }
 }

@@ -47,9 +47,7 @@ class AddRuntimeFilterTest {
             assertThat(joined.count()).isEqualTo(SALES / 100);
             assertThat(joined.count()).as("again").isEqualTo(SALES / 100);
             assertThat(asked.value()).as("calls of the condition").isEqualTo(SHOPS);
-            return cluster.events(EngineEvent.TaskEnded.class)
-                    .mapToLong(task -> task.metrics().shuffleRecordsWritten())
-                    .sum();
+            return shuffledRows(cluster);
         }
     }
 
@@ -64,6 +62,21 @@ class AddRuntimeFilterTest {
     void rowsWhoseKeysTheOtherSideHasNotAreDropped() throws IOException {
         assertThat(shuffled(true, "evenkeel.join.keyFilter.minOtherFiles", "0b"))
                 .isBetween((SALES + SHOPS) / 100L, (SALES + SHOPS) / 50L);
+    }
+
+    @Test
+    void aSemiJoinWithAMuchSmallerSideNeedsNoCondition() throws IOException {
+        try (TestCluster cluster = TestCluster.of(2, 2, directory, "evenkeel.join.keyFilter.minOtherFiles", "0b")) {
+            Dataset<Sale> sales =
+                    cluster.session().csv(write("sales.csv", SALES).toString()).records(Sale.class);
+            Dataset<Sale> shops = cluster.session()
+                    .csv(write("shops.csv", SHOPS / 100).toString())
+                    .records(Sale.class);
+
+            assertThat(sales.keyBy(Sale::shop).semiJoin(shops.keyBy(Sale::shop)).count())
+                    .isEqualTo(SALES / 100);
+            assertThat(shuffledRows(cluster)).isBetween((SALES + SHOPS) / 100L, (SALES + SHOPS) / 50L);
+        }
     }
 
     @Test
@@ -107,15 +120,18 @@ class AddRuntimeFilterTest {
                             .toList());
             assertThat(joined.union(joined).count()).isEqualTo(2 * SALES / 100);
             assertThat(calls.value()).isEqualTo(2 * SALES + SHOPS + SHOPS / 100);
-            assertThat(cluster.events(EngineEvent.TaskEnded.class)
-                            .mapToLong(task -> task.metrics().shuffleRecordsWritten())
-                            .sum())
-                    .isLessThan(SALES / 10);
+            assertThat(shuffledRows(cluster)).isLessThan(SALES / 10);
         }
     }
 
     private static Sale counted(LongAccumulator calls, Sale sale) {
         calls.add(1);
         return sale;
+    }
+
+    private static long shuffledRows(TestCluster cluster) {
+        return cluster.events(EngineEvent.TaskEnded.class)
+                .mapToLong(task -> task.metrics().shuffleRecordsWritten())
+                .sum();
     }
 }
