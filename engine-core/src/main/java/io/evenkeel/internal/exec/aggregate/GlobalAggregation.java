@@ -33,7 +33,7 @@ public final class GlobalAggregation implements ColumnSink {
     private @Nullable Columns columns;
 
     @SuppressWarnings("ArrayRecordComponent") // a reused buffer
-    private record Columns(ColumnWork work, RowValues values, int[] groups) {}
+    private record Columns(ColumnRows planned, ColumnWork work, RowValues values, int[] groups) {}
 
     /** @param valueOf returns the value of a row that the combiner receives */
     public GlobalAggregation(SerializableFunction<Object, Object> valueOf, Combiner<Object, Object> combiner) {
@@ -64,7 +64,7 @@ public final class GlobalAggregation implements ColumnSink {
 
     @Override
     public int acceptAll(ColumnRows rows) throws Exception {
-        Columns batch = columns != null && columns.work().takes(rows) ? columns : plan(rows);
+        Columns batch = columns != null && rows.isLike(columns.planned()) ? columns : plan(rows);
         if (batch == null) {
             return rows.push(this);
         }
@@ -85,7 +85,7 @@ public final class GlobalAggregation implements ColumnSink {
         }
         RowWork described = new RowWork(rows.steps(), new SameValue(), valueOf, inputs);
         return ColumnWork.withoutKeys(rows, described)
-                .map(work -> new Columns(work, new RowValues(described, BATCH_ROWS), new int[BATCH_ROWS]))
+                .map(work -> new Columns(rows, work, new RowValues(described, BATCH_ROWS), new int[BATCH_ROWS]))
                 .orElse(null);
     }
 

@@ -73,11 +73,9 @@ public final class ColumnWork {
         return numbers != null;
     }
 
-    /** Returns whether it applies to these rows. */
+    /** Returns whether it applies to rows that are {@linkplain ColumnRows#isLike like} those that it was created for. */
     public boolean takes(ColumnRows rows) {
-        if (rows.records() != records || rows.steps() != work.steps()) {
-            return false;
-        }
+
         KeyNumbers present = numbers;
         if (present != null && !present.fits(rows.columns(), rows.end())) {
             numbers = numbers(rows, work).orElse(null);
