@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.operator.FilterOperator;
+import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.RowSource;
@@ -41,7 +42,7 @@ final class SelectivityEstimator {
         this.context = context;
     }
 
-    /** Returns the selectivity of a node; 1 unless it is a file scan with pure filters. */
+    /** Returns the selectivity of a node; 1 unless it is a file scan with pure filters, which maps may follow. */
     double of(PlanNode node, CallSite site) {
         Double selectivity = known.get(node);
         if (selectivity == null) {
@@ -58,6 +59,8 @@ final class SelectivityEstimator {
         for (; at instanceof PipeNode pipe; at = pipe.input()) {
             if (pipe.operator() instanceof FilterOperator<?> filter) {
                 predicates.add((SerializablePredicate<Object>) filter.predicate());
+            } else if (pipe.operator() instanceof MapOperator) {
+                predicates.clear(); // those so far are on its results
             } else if (!(pipe.operator() instanceof NameOperator)) {
                 return 1;
             }
@@ -70,8 +73,8 @@ final class SelectivityEstimator {
 
     private static boolean isRepeatable(RowSource<?> source, List<SerializablePredicate<Object>> predicates) {
         return !source.updatesAccumulators()
-                && source.recordClass()
-                        .flatMap(ComponentReads::of)
+                && ScannedRows.of(source)
+                        .map(ScannedRows::reads)
                         .filter(reads -> predicates.stream().allMatch(reads::isPure))
                         .isPresent();
     }

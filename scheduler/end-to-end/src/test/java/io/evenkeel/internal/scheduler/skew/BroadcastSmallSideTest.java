@@ -200,6 +200,14 @@ class BroadcastSmallSideTest {
                     all.filter(sale -> wanted.contains(sale.cents())).keyBy(Sale::shop);
             assertThat(all.keyBy(Sale::shop).join(some).count()).isEqualTo(expected);
             assertThat(some.join(all.keyBy(Sale::shop)).count()).isEqualTo(expected);
+            KeyedDataset<Integer, String> mappedRows = cluster.session()
+                    .csv(file.toString())
+                    .records()
+                    .filter(row -> wanted.contains(row.getLong("cents")))
+                    .mapToPair(row -> Pair.of(row.getInt("shop"), "cheap"))
+                    .filter(pair -> pair.key() >= 0)
+                    .mapToPair(pair -> pair);
+            assertThat(all.keyBy(Sale::shop).join(mappedRows).count()).isEqualTo(expected);
             assertThat(cluster.events(EngineEvent.WriterChosen.class))
                     .as("what was shuffled")
                     .isEmpty();
