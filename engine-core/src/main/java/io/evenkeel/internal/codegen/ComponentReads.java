@@ -138,7 +138,7 @@ public final class ComponentReads {
             Class<?> given = column.type().isPrimitive() ? Primitives.box(column.type()) : Object.class;
             return new Reads(columns, column.number(), given, true, part);
         } else if (analysis.result() instanceof Value.Widened widened
-                && Projection.find(widened.source(), rows) instanceof Column column) {
+                && rows.find(widened.source()) instanceof Column column) {
             return new Reads(columns, column.number(), widened.type(), true, null);
         }
         return new Reads(columns, -1, Object.class, true, part);

@@ -102,15 +102,6 @@ final class Projection {
         return form.beans().distinct().count() < form.beans().count();
     }
 
-    /** Returns the layout of a part of the input, or null if it has no columns of its own. */
-    static @Nullable RowForm find(Value.Input input, RowForm rows) {
-        RowForm form = rows;
-        for (String accessor : input.path()) {
-            form = form == null ? null : form.part(accessor);
-        }
-        return form;
-    }
-
     private RowForm layout(Value value, Class<?> declared) {
         if (value == Value.Special.UNREAD) {
             return new Unread();
@@ -136,15 +127,15 @@ final class Projection {
 
             return changed;
         }
-        RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
+        RowForm copied = value instanceof Value.Input input ? rows.find(input) : null;
         if (copied != null && fits(copied, declared)) {
             return copied;
         }
         computes = true;
         computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
         boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
-        if (isKnown && value instanceof Value.Choice choice && isRecord(choice)) {
-            RecordShape shape = RecordShape.of(choice.type());
+        if (isKnown && (isNewBean(value) || (value instanceof Value.Choice choice && isRecord(choice)))) {
+            RecordShape shape = RecordShape.of(value.type());
             return new Struct(
                     shape,
                     shape.components().stream()
@@ -165,7 +156,7 @@ final class Projection {
         if (others.size() > 1 || !declared.isAssignableFrom(only.type())) {
             return null;
         }
-        return only instanceof Value.Struct
+        return only instanceof Value.Struct || isNewBean(only)
                 ? layout(only, declared)
                 : only instanceof Value.NarrowedRow ? rowLayout(only) : null;
     }
@@ -176,7 +167,7 @@ final class Projection {
             return narrowed(rowLayout(some.row()), some);
         }
         if (!(value instanceof Value.ChangedRow change)) {
-            return value instanceof Value.Input input && find(input, rows) instanceof RowForm.Elements row ? row : null;
+            return value instanceof Value.Input input && rows.find(input) instanceof RowForm.Elements row ? row : null;
         }
         RowForm.Elements before = rowLayout(change.row());
         Schema schema = before == null || before.schema() == null
@@ -209,6 +200,10 @@ final class Projection {
                         .map(name -> row.parts().get(before.indexOf(name)))
                         .toList(),
                 after);
+    }
+
+    private static boolean isNewBean(Value value) {
+        return value instanceof Value.Instance created && created.isLocal() && RecordShape.isPlainBean(created.type());
     }
 
     /** A record that turns out to be null fails the computation, whose rows are then processed one at a time. */

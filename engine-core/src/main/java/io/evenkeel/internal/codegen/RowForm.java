@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
@@ -34,6 +35,15 @@ public sealed interface RowForm extends InputShape {
     @Override
     default boolean isNullable() {
         return false;
+    }
+
+    /** Returns the form of a part of a function's input, or null if it has no columns of its own. */
+    default @Nullable RowForm find(Value.Input input) {
+        RowForm form = this;
+        for (String accessor : input.path()) {
+            form = form == null ? null : form.part(accessor);
+        }
+        return form;
     }
 
     /** Returns the forms that it is made of; none for a column. */

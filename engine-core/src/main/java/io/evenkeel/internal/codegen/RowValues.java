@@ -135,15 +135,9 @@ public final class RowValues {
         size = count;
     }
 
-    /** Selects the rows of a range whose mark is 1 rather than 0, without a branch that the CPU could mispredict. */
+    /** Selects the rows of a range whose mark is 1 rather than 0. */
     public void takeMarked(long[] marks, int from, int count) {
-        int[] into = positions;
-        int found = 0;
-        for (int at = from; at < from + count; at++) {
-            into[found] = at;
-            found += (int) marks[at];
-        }
-        size = found;
+        size = Positions.ofMarked(marks, from, count, positions);
     }
 
     /** Leaves some inputs to the accumulators, which evaluate them on these vectors. */
@@ -156,6 +150,11 @@ public final class RowValues {
     /** Returns how to evaluate an input that was left to its accumulator, or null if it was evaluated. */
     public @Nullable LateValues late(int input) {
         return late.get(input);
+    }
+
+    /** Returns whether any input was. */
+    public boolean hasLate() {
+        return !late.isEmpty();
     }
 
     /** Returns the vectors on which {@link #late} inputs are evaluated. */

@@ -42,6 +42,7 @@ final class Calls {
 
     final Findings findings;
     final ValueOperations values;
+    final LocalObjects objects = new LocalObjects();
     private final JdkCalls jdk;
 
     /** Null if the analysis does not ask what is read. */
@@ -230,6 +231,8 @@ final class Calls {
                 ? containers.construct(type, constructor, arguments, site)
                 : findings.path == null ? null : ComparisonCalls.construct(type, arguments);
         modelled = modelled != null || traversal == null ? modelled : traversal.construct(type, arguments);
+        ExpressionBuilder expressions = findings.expressions();
+        modelled = modelled != null || expressions == null ? modelled : expressions.construct(type, arguments);
         if (modelled != null) {
             return modelled;
         }
@@ -238,6 +241,9 @@ final class Calls {
             return values.struct(type, arguments);
         }
         Value object = new Instance(type, true);
+        if (findings.path != null && findings.path.tracksObjects()) {
+            objects.allocate(object);
+        }
         List<Value> all = new ArrayList<>(List.of(object));
         all.addAll(arguments);
         initialize(type, constructor, all);

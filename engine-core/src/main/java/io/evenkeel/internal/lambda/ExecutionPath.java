@@ -21,11 +21,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
@@ -121,6 +125,11 @@ final class ExecutionPath {
                 : known;
     }
 
+    /** Returns whether it follows the state of local objects. In a traversal, they could carry it from one element to the next. */
+    boolean tracksObjects() {
+        return expressions != null && traversal == null;
+    }
+
     /** Returns whether the static initialiser of a class has run on this path. Only a trace can ask for that. */
     boolean isInitialized(Class<?> type) {
         return expressions != null && holds(new Decision.Initialized(type));
@@ -164,7 +173,12 @@ final class ExecutionPath {
                 : source instanceof Value.Expression computed ? computed : null;
     }
 
-    private boolean isNull(Value value) {
+    /** Returns whether two integers are equal on this path. */
+    boolean areEqual(Value left, Value right) {
+        return holds(compare(left, right, 0), sign -> sign == 0);
+    }
+
+    boolean isNull(Value value) {
         return value == Special.NULL || (findings.isNullable(value) && (shapeOf(value) != null || holds(new Other())));
     }
 
@@ -174,6 +188,10 @@ final class ExecutionPath {
      * @param unordered the sign if one of them is NaN
      */
     Value compare(Value left, Value right, int unordered) {
+        if (left instanceof Constant one && right instanceof Constant other && one.type() == int.class) {
+            return new Constant(
+                    Integer.compare(one.number().intValue(), other.number().intValue()), int.class);
+        }
         boolean isTurned = left instanceof Constant;
         InputShape part = shapeOf(isTurned ? right : left);
         if (part != null
@@ -220,19 +238,46 @@ final class ExecutionPath {
         if (traversal != null) {
             traversal.visit(next, frame);
         }
-        if (budget[0]-- <= 0
+        boolean isSwitch = opcode == Opcodes.TABLESWITCH || opcode == Opcodes.LOOKUPSWITCH;
+        endIf(budget[0]-- <= 0
                 || !findings.isRemovable()
-                || (opcode >= Opcodes.JSR && opcode <= Opcodes.LOOKUPSWITCH)
-                || (next instanceof JumpInsnNode loop
-                        && code.indexOf(loop.label) < code.indexOf(loop)
-                        && (traversal == null || !traversal.isInLoop()))) {
-            throw new IllegalStateException("the path ends");
-        } else if (next instanceof JumpInsnNode jump && isTaken(opcode, frame)) {
-            return jump.label;
+                || opcode == Opcodes.JSR
+                || opcode == Opcodes.RET
+                || (isSwitch && expressions == null));
+        LabelNode target = isSwitch
+                ? caseOf(next, frame.getStack(frame.getStackSize() - 1))
+                : next instanceof JumpInsnNode jump ? jump.label : null;
+        if (target != null) {
+            endIf(code.indexOf(target) < code.indexOf(next) && (traversal == null || !traversal.isInLoop()));
+            return isSwitch || isTaken(opcode, frame) ? target : next.getNext();
         }
         return (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) || opcode == Opcodes.ATHROW
                 ? null
                 : next.getNext();
+    }
+
+    private static void endIf(boolean condition) {
+        if (condition) {
+            throw new IllegalStateException("the path ends");
+        }
+    }
+
+    /** Returns the target of a switch on this path, with a test for each of its cases in turn. */
+    private LabelNode caseOf(AbstractInsnNode next, Value key) {
+        if (next instanceof TableSwitchInsnNode table) {
+            return caseOf(key, index -> table.min + index, table.labels, table.dflt);
+        }
+        LookupSwitchInsnNode lookup = (LookupSwitchInsnNode) next;
+        return caseOf(key, lookup.keys::get, lookup.labels, lookup.dflt);
+    }
+
+    private LabelNode caseOf(Value key, IntUnaryOperator keys, List<LabelNode> labels, LabelNode otherwise) {
+        for (int i = 0; i < labels.size(); i++) {
+            if (!labels.get(i).equals(otherwise) && areEqual(key, new Constant(keys.applyAsInt(i), int.class))) {
+                return labels.get(i);
+            }
+        }
+        return otherwise;
     }
 
     private boolean isTaken(int jump, Frame<Value> frame) {
@@ -243,7 +288,10 @@ final class ExecutionPath {
         if (jump == Opcodes.IFNULL || jump == Opcodes.IFNONNULL) {
             return isNull(top) == (jump == Opcodes.IFNULL);
         } else if (jump >= Opcodes.IF_ACMPEQ) {
-            return holds(new Other());
+            return expressions == null
+                    ? holds(new Other())
+                    : expressions.enums.areSame(frame.getStack(frame.getStackSize() - 2), top)
+                            == (jump == Opcodes.IF_ACMPEQ);
         }
         Value sign = jump >= Opcodes.IF_ICMPEQ ? compare(frame.getStack(frame.getStackSize() - 2), top, 0) : top;
         return holds(sign, JUMPS.get((jump - Opcodes.IFEQ) % JUMPS.size()));

@@ -7,6 +7,7 @@ import io.evenkeel.internal.record.Primitives;
 import java.lang.invoke.StringConcatFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -15,6 +16,7 @@ import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +25,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /**
@@ -49,11 +53,17 @@ final class ExpressionBuilder {
     /** The regular expressions that match exactly their last character, which is ASCII. */
     private static final Pattern ONE_CHARACTER = Pattern.compile("[\\p{ASCII}&&[^.$|()\\[{^?*+\\\\]]|\\\\\\p{Punct}");
 
+    final EnumOperations enums;
+
     private final ExecutionPath path;
     private final Set<Expression> roots = new LinkedHashSet<>();
 
+    /** What was appended to each {@code StringBuilder}. Any other change to one ends the path. */
+    private final IdentityHashMap<Value, List<Value>> builders = new IdentityHashMap<>();
+
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
+        this.enums = new EnumOperations(path, this);
     }
 
     /** Returns the expressions so far that are no operand of another one. */
@@ -66,10 +76,38 @@ final class ExpressionBuilder {
         return expression(name, null, List.of(operands), type);
     }
 
+    /** Interprets a negation or an increment. */
+    @Nullable
+    Value unary(AbstractInsnNode next, Value value) {
+        if (next instanceof IincInsnNode increment) {
+            return operator("+", int.class, value, new Value.Constant(increment.incr, int.class));
+        }
+        return next.getOpcode() >= Opcodes.INEG && next.getOpcode() <= Opcodes.DNEG
+                ? operator("-", Primitives.onStack(value.type()), value)
+                : null;
+    }
+
+    /** Interprets the constructor of a decimal from an integer, or of an empty {@code StringBuilder}. */
+    @Nullable
+    Value construct(Class<?> type, List<Value> arguments) {
+        if (type == StringBuilder.class && arguments.isEmpty() && path.tracksObjects()) {
+            Value builder = new Value.Instance(type, true);
+            builders.put(builder, new ArrayList<>());
+            return builder;
+        }
+        Value number = type == BigDecimal.class && arguments.size() == 1 ? arguments.get(0) : null;
+        number = number != null && number.type() == int.class ? operator(Expression.CAST, long.class, number) : number;
+        return number != null && number.type() == long.class
+                ? invocation(method(type, "valueOf", long.class), List.of(number))
+                : null;
+    }
+
     /** Interprets a binary instruction. */
     @Nullable
     Value binary(int opcode, Value left, Value right) {
-        if (opcode == Opcodes.AALOAD
+        if (opcode == Opcodes.IALOAD) {
+            return enums.caseOf(left, right);
+        } else if (opcode == Opcodes.AALOAD
                 && left instanceof Expression parts
                 && parts.name().equals(SPLIT)) {
             List<Value> of = parts.operands();
@@ -89,6 +127,16 @@ final class ExpressionBuilder {
             return ofList(method.getName(), arguments.get(0));
         } else if (owner == String.class && method.getName().equals(SPLIT)) {
             return split(arguments);
+        } else if (owner == StringBuilder.class) {
+            return ofBuilder(method, arguments);
+        } else if (owner == Enum.class) {
+            return enums.call(method, arguments);
+        } else if (JdkCalls.isValueOf(method)) {
+            return method.trySetAccessible() ? invocation(method, arguments) : null;
+        } else if ((owner == String.class || owner == Objects.class)
+                && method.getName().equals("equals")
+                && arguments.stream().allMatch(value -> value.type() == String.class)) {
+            return equalStrings(arguments);
         } else if (owner == Objects.class
                 && method.getName().equals("requireNonNullElse")
                 && path.shapeOf(arguments.get(0)) != null
@@ -102,9 +150,25 @@ final class ExpressionBuilder {
                 || !JdkCalls.isPure(method, arguments)) {
             return null;
         }
-        String name = owner.getSimpleName() + '.' + method.getName();
-        Value simpler = arguments.size() == 1 ? ofLocalTime(name, method.getName(), arguments.get(0)) : null;
-        return simpler != null ? simpler : expression(name, method, arguments, method.getReturnType());
+        Value simpler = arguments.size() == 1 ? ofLocalTime(nameOf(method), method.getName(), arguments.get(0)) : null;
+        return simpler != null ? simpler : invocation(method, arguments);
+    }
+
+    /** Returns the call of a method that is known to be pure. */
+    @Nullable
+    Value invocation(Method method, List<Value> arguments) {
+        return expression(nameOf(method), method, arguments, method.getReturnType());
+    }
+
+    private static String nameOf(Method method) {
+        return method.getDeclaringClass().getSimpleName() + '.' + method.getName();
+    }
+
+    private @Nullable Value equalStrings(List<Value> strings) {
+        long nulls = strings.stream().filter(path::isNull).count();
+        return nulls > 0
+                ? new Value.Constant(nulls == 2 ? 1 : 0, boolean.class)
+                : invocation(method(String.class, "equals", Object.class), strings);
     }
 
     /** The array is no root, since splitting cannot fail. Any use of it but loading an element ends the path. */
@@ -199,8 +263,32 @@ final class ExpressionBuilder {
         return expression(Expression.CONCAT, null, parts, String.class);
     }
 
+    private @Nullable Value ofBuilder(Method method, List<Value> arguments) {
+        List<Value> parts = builders.get(arguments.get(0));
+        if (parts == null) {
+            return null;
+        } else if (method.getName().equals("toString")) {
+            return expression(Expression.CONCAT, null, parts, String.class);
+        }
+        Value text = method.getName().equals("append") && arguments.size() == 2
+                ? asString(arguments.get(1), method.getParameterTypes()[0])
+                : null;
+        if (text == null) {
+            return null;
+        }
+        parts.add(text);
+        return arguments.get(0);
+    }
+
     private @Nullable Value asString(Value value, Class<?> declared) {
-        if (declared.isPrimitive()) {
+        if (declared == char.class
+                && value instanceof Expression cast
+                && cast.name().equals(Expression.CAST)
+                && cast.operands().get(0) instanceof Value.Constant code
+                && code.type() == int.class) {
+            roots.remove(cast);
+            return new Captured(String.valueOf((char) code.number().intValue()));
+        } else if (declared.isPrimitive()) {
             return declared == value.type() && declared == Primitives.onStack(declared)
                     ? call(method(String.class, "valueOf", declared), List.of(value))
                     : null;

@@ -15,12 +15,14 @@ import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldInsnNode;
 
-/** Interprets reads of fields. Only final fields, and those of local objects and of beans in columns, are pure. Confined to one thread. */
+/** Interprets accesses to fields. Only final fields, and those of local objects and of beans in columns, are pure. Confined to one thread. */
 final class Fields {
 
     private static final Set<String> SERIALIZATION_HOOKS = Set.of("readObject", "readResolve", "writeReplace");
@@ -28,7 +30,10 @@ final class Fields {
     private final Findings findings;
     private final ValueOperations values;
 
-    Fields(Findings findings, ValueOperations values) {
+    private final LocalObjects objects;
+
+    Fields(Findings findings, ValueOperations values, LocalObjects objects) {
+        this.objects = objects;
         this.findings = findings;
         this.values = values;
     }
@@ -40,6 +45,9 @@ final class Fields {
         }
         Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
         Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
+        if (field != null && objects.contains(owner)) {
+            return objects.get(owner, field);
+        }
         if (field != null && field.getDeclaringClass().isRecord()) {
             String accessor = PartsRead.accessor(field.getDeclaringClass(), field.getName());
             if (owner instanceof Input input) {
@@ -79,11 +87,26 @@ final class Fields {
         return values.compute(type, owner);
     }
 
+    Value put(Value owner, FieldInsnNode access, Value value, Class<?> context) {
+        if (!(owner instanceof Instance instance && instance.isLocal())) {
+            return findings.unknown("writes the field " + access.name, List.of(owner, value), void.class);
+        } else if (objects.contains(owner)) {
+            Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
+            Field field = Objects.requireNonNull(resolve(ClassFiles.load(access.owner, context), access.name, type));
+            objects.put(owner, field, type.isPrimitive() ? values.convert(value, type) : value);
+        }
+        return values.compute(void.class, value);
+    }
+
     Value getStatic(FieldInsnNode access, Class<?> context) {
         Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
         Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
         Value constant = field == null || findings.path == null ? null : findings.path.staticField(field, context);
-        if (constant != null) {
+        if (field != null && constant != null) {
+            ExpressionBuilder expressions = findings.expressions();
+            if (expressions != null && EnumOperations.isSwitchTable(field)) {
+                expressions.enums.addSwitchTable(constant);
+            }
             return constant;
         } else if (field != null && field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
             return columnType(field);
@@ -91,8 +114,8 @@ final class Fields {
         findings.mayThrow(); // the class may fail to initialise
         if (field == null || !Modifier.isFinal(field.getModifiers())) {
             findings.impure("reads the mutable static field " + access.name);
-        } else if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$")) {
-            return new Instance(type, true); // javac's table for a switch on an enum, which nothing changes
+        } else if (EnumOperations.isSwitchTable(field)) {
+            return new Instance(type, true);
         } else if (ConstantFields.isReadOnlyArray(field)) {
             findings.adopts(type);
             return new Instance(type, true);

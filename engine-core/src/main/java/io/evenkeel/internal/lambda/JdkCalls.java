@@ -204,16 +204,23 @@ final class JdkCalls {
     @Nullable
     Value ofEnum(Method method, List<Value> arguments) {
         Class<?> type = method.getDeclaringClass();
-        List<Class<?>> parameters = List.of(method.getParameterTypes());
+
         if (!type.isEnum()) {
             return null;
-        } else if (method.getName().equals("valueOf") && parameters.equals(List.of(String.class))) {
+        } else if (isValueOf(method)) {
             return pure(type, arguments);
-        } else if (method.getName().equals("values") && parameters.isEmpty() && isImmutable(type)) {
+        } else if (method.getName().equals("values") && method.getParameterCount() == 0 && isImmutable(type)) {
             findings.stores(pure(type, arguments));
             return new Instance(method.getReturnType(), true);
         }
         return null;
+    }
+
+    /** Returns whether a method is the one that the compiler generates to find an enum constant by its name. */
+    static boolean isValueOf(Method method) {
+        return method.getDeclaringClass().isEnum()
+                && method.getName().equals("valueOf")
+                && List.of(method.getParameterTypes()).equals(List.of(String.class));
     }
 
     /** Records that a value is hashed, or the elements of an array as by {@code Objects.hash}. */

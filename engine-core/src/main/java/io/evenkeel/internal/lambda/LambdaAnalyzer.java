@@ -184,7 +184,7 @@ public final class LambdaAnalyzer {
                 Calls calls = new Calls(findings, elements);
                 Value result = calls.virtual(MethodResolver.functionalMethod(type), all);
                 if (calls.elements().equals(elements)) {
-                    return findings.finish(result);
+                    return findings.finish(calls.objects.resolve(result));
                 }
                 elements = calls.elements();
             }

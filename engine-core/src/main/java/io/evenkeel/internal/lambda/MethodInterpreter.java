@@ -98,7 +98,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         this.calls = calls;
         this.findings = calls.findings;
         this.values = calls.values;
-        this.fields = new Fields(findings, values);
+        this.fields = new Fields(findings, values, calls.objects);
         this.owner = owner;
         this.returnType = returnType;
         int local = 0;
@@ -291,8 +291,15 @@ final class MethodInterpreter extends Interpreter<Value> {
             }
             case Opcodes.PUTSTATIC -> effect("writes the static field " + ((FieldInsnNode) next).name, value);
             case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> effect("takes a lock", value);
-            default -> values.compute(Primitives.onStack(value.type()), value); // negation, increment, branches
+            default -> arithmetic(next, value);
         };
+    }
+
+    /** Interprets a negation, an increment or a branch. */
+    private Value arithmetic(AbstractInsnNode next, Value value) {
+        ExpressionBuilder expressions = findings.expressions();
+        Value known = expressions == null ? null : expressions.unary(next, value);
+        return known != null ? known : values.compute(Primitives.onStack(value.type()), value);
     }
 
     private Value array(Class<?> type, Value length) {
@@ -321,8 +328,8 @@ final class MethodInterpreter extends Interpreter<Value> {
             boolean isTyped = opcode == Opcodes.AALOAD && left.type().isArray();
             Class<?> element = isTyped ? left.type().getComponentType() : ELEMENTS.get(opcode - Opcodes.IALOAD);
             return values.compute(element, left, right);
-        } else if (opcode == Opcodes.PUTFIELD && !(left instanceof Instance instance && instance.isLocal())) {
-            return effect("writes the field " + ((FieldInsnNode) next).name, left, right);
+        } else if (opcode == Opcodes.PUTFIELD) {
+            return fields.put(left, (FieldInsnNode) next, right, owner);
         } else if ((opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) && !isEnum(left) && !isEnum(right)) {
             findings.impure("compares objects by identity");
         } else if (INTEGER_DIVISIONS.contains(opcode)

@@ -86,17 +86,34 @@ final class RowCalls {
         if (type != null && change.former() != null) {
             return change;
         }
-        if (type != null
-                && arguments.get(arguments.size() - 1) instanceof Input value
-                && findings.shapeOf(value) != null
-                && value.type() == type.javaClass()
-                && ConstantClasses.isValue(value.type())
-                && type.precision() == 0) {
+        Value value = type == null ? null : unconverted(arguments.get(arguments.size() - 1), type, findings);
+        if (value != null) {
             return new Value.ChangedRow(change.row(), change.column(), null, change.columnType(), value);
         }
         findings.mayThrow();
         arguments.subList(1, arguments.size()).forEach(findings::consume);
         return change;
+    }
+
+    /** Returns a value that a column of a type is known to take as it is; otherwise null. */
+    private static @Nullable Value unconverted(Value value, ColumnType type, Findings findings) {
+        ExpressionBuilder expressions = findings.expressions();
+        boolean isKnown = value instanceof Input input ? findings.shapeOf(input) != null : expressions != null;
+        if (isKnown && value == Special.NULL) {
+            return value;
+        } else if (!isKnown || value.type() != type.javaClass() || !ConstantClasses.isValue(value.type())) {
+            return null;
+        }
+        return type.precision() == 0 ? value : expressions == null ? null : typedDecimal(value, type, expressions);
+    }
+
+    private static @Nullable Value typedDecimal(Value value, ColumnType type, ExpressionBuilder expressions) {
+        return expressions.operator(
+                Value.Expression.TYPED_DECIMAL,
+                BigDecimal.class,
+                value,
+                new Value.Constant(type.precision(), int.class),
+                new Value.Constant(type.scale(), int.class));
     }
 
     /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */
@@ -165,15 +182,7 @@ final class RowCalls {
                 || schema.typeOf(name).precision() == 0) {
             return null;
         }
-        ColumnType type = schema.typeOf(name);
-        return findings.isNullable(column)
-                ? Special.NULL
-                : expressions.operator(
-                        Value.Expression.TYPED_DECIMAL,
-                        BigDecimal.class,
-                        column,
-                        new Value.Constant(type.precision(), int.class),
-                        new Value.Constant(type.scale(), int.class));
+        return findings.isNullable(column) ? Special.NULL : typedDecimal(column, schema.typeOf(name), expressions);
     }
 
     /** Returns the result of {@code with} or {@code rename} for constant names; otherwise null. */

@@ -69,7 +69,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     /** A primitive part of the input after one widening conversion, boxed or not. The part already counts as read. */
     record Widened(Input source, Class<?> type) implements Value {}
 
-    /** A record built by a canonical constructor that only assigns the components, or a bean that was pruned. */
+    /** A record built by a canonical constructor that only assigns the components, or a bean that was pruned or traced. */
     record Struct(Class<?> type, List<Value> parts) implements Value {
 
         public Struct {
@@ -102,14 +102,15 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
      *
      * @param former the name that the column has in the other row; null if its value is new
      * @param columnType the argument that sets the type of the column; null if it keeps its type
-     * @param copied the part of the input that is the new value, without a conversion; null if that value already counts as read
+     * @param copied the new value if it needs no conversion: a part of the input, or in a {@link Trace} any value; null if
+     *     it already counts as read
      */
     record ChangedRow(
             Value row,
             String column,
             @Nullable String former,
             @Nullable Value columnType,
-            @Nullable Input copied) implements Value {
+            @Nullable Value copied) implements Value {
 
         /** Returns its schema, given that of the other row; empty if it is not known, or the call fails. */
         public Optional<Schema> schema(Schema before) {
@@ -391,6 +392,9 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         /** An element of {@link String#split}. It takes the string, an ASCII separator, the index and the limit. */
         public static final String SPLIT_PART = "splitPart";
+
+        /** The ordinal of an enum constant. */
+        public static final String ORDINAL = "ordinal";
 
         /** Joins any number of strings. */
         public static final String CONCAT = "concat";

@@ -40,4 +40,14 @@ public final class Positions {
     private static boolean isInTable(int first, int count) {
         return first >= 0 && count >= 0 && first <= ASCENDING.length - count;
     }
+
+    /** Stores the positions of a range whose mark is 1 rather than 0, without a branch, and returns their number. */
+    public static int ofMarked(long[] marks, int from, int count, int[] into) {
+        int found = 0;
+        for (int at = from; at < from + count; at++) {
+            into[found] = at;
+            found += (int) marks[at];
+        }
+        return found;
+    }
 }

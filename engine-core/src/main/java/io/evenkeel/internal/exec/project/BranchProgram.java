@@ -43,9 +43,7 @@ final class BranchProgram {
     private int presence(RowForm form) {
         if (form instanceof OrNull nullable) {
             int flag = compiler.program.load(nullable.number());
-            return nullable.form().isNullable()
-                    ? compiler.program.mapUnless(presence(nullable.form()), flag, 1, (word, isSet) -> word & -isSet)
-                    : flag;
+            return nullable.form().isNullable() ? compiler.program.mask(presence(nullable.form()), flag) : flag;
         }
         return form.valueType() == List.class ? compiler.lists(form) : ((Column) compiler.load(form)).number();
     }

@@ -22,24 +22,21 @@ final class ComputedFilter implements Prefilter.Marker {
     }
 
     private final int earlier;
-    private final Prefilter.@Nullable Marker fallback;
+
     private final int[] positions = new int[Batch.MAX_ROWS];
     private @Nullable VectorizedFunction evaluator;
 
-    private ComputedFilter(VectorizedFunction evaluator, int earlier, Prefilter.@Nullable Marker fallback) {
+    private ComputedFilter(VectorizedFunction evaluator, int earlier) {
         this.evaluator = evaluator;
         this.earlier = earlier;
-        this.fallback = fallback;
     }
 
     /**
      * Returns the marker for rows like these; empty if the filter reads only primitives, or may capture mutable state.
      *
      * @param earlier the column that is 0 where earlier filters have rejected a row, or -1
-     * @param fallback takes over if the filter turns out to need calls
      */
-    static Optional<Prefilter.Marker> of(
-            ColumnRows rows, SerializablePredicate<Object> filter, int earlier, Prefilter.@Nullable Marker fallback) {
+    static Optional<Prefilter.Marker> of(ColumnRows rows, SerializablePredicate<Object> filter, int earlier) {
         RecordLoops records = rows.records();
         BitSet read = records.reads().components(filter);
         if (read == null || FunctionKey.of(filter).isEmpty() || !MemoizedFilter.createsObjects(records.form(), read)) {
@@ -47,8 +44,7 @@ final class ComputedFilter implements Prefilter.Marker {
         }
         return Optional.of(new ComputedFilter(
                 VectorizedFunction.of(records.form(), new Outcome(filter), new RowForm.Column(0, int.class), 0),
-                earlier,
-                fallback));
+                earlier));
     }
 
     @Override
@@ -58,7 +54,7 @@ final class ComputedFilter implements Prefilter.Marker {
                 : evaluator.compute(columns, count, positions, select(columns, count));
         if (outcome == null) {
             evaluator = null;
-            return fallback != null && fallback.mark(columns, count, into);
+            return false;
         }
         System.arraycopy(outcome[0].words(count), 0, into, 0, count);
         return true;
@@ -69,17 +65,11 @@ final class ComputedFilter implements Prefilter.Marker {
             Positions.ascend(0, count, positions);
             return count;
         }
-        long[] passed = columns[earlier].words(count);
-        int found = 0;
-        for (int row = 0; row < count; row++) {
-            positions[found] = row;
-            found += (int) passed[row];
-        }
-        return found;
+        return Positions.ofMarked(columns[earlier].words(count), 0, count, positions);
     }
 
     @Override
     public boolean isExact() {
-        return evaluator != null || (fallback != null && fallback.isExact());
+        return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
@@ -10,7 +11,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecimalKernels {
     private static final int MAX_SCALE = 64;
-    private static final long[] POWERS_OF_TEN = LongStream.iterate(1, power -> 10 * power)
-            .limit(LogicalType.MAX_DECIMAL_DIGITS + 1)
-            .toArray();
-    private static final long MAX_UNSCALED = POWERS_OF_TEN[LogicalType.MAX_DECIMAL_DIGITS] - 1;
+
+    private static final long MAX_UNSCALED = WideDecimals.powerOfTen(LogicalType.MAX_DECIMAL_DIGITS) - 1;
 
     /** Up to here an integer is an exact double, so one division rounds it correctly. */
     private static final long MAX_EXACT_DOUBLE = (1L << 52) - 1;
@@ -46,6 +44,7 @@ final class DecimalKernels {
             case "D.subtract(D,D)" -> aligned(of, (left, right) -> checked(Math.subtractExact(left, right)));
             case "D.compareTo(D,D)" -> new Column(aligned(of, Long::compare).first(), int.class);
             case "D.multiply(D,D)" -> multiply(operand(of.get(0)), operand(of.get(1)));
+            case "D.intValue(D)" -> NumberKernels.cast(program, toLong(of.get(0), RoundingMode.DOWN), int.class);
             case "D.negate(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(-word));
             case "D.abs(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(Math.abs(word)));
             case "D.divide(D,D,int,RoundingMode)" ->
@@ -87,7 +86,7 @@ final class DecimalKernels {
     }
 
     private Logical typed(Logical value, int precision, int scale) {
-        long max = POWERS_OF_TEN[Math.min(precision, LogicalType.MAX_DECIMAL_DIGITS)] - 1;
+        long max = WideDecimals.powerOfTen(Math.min(precision, LogicalType.MAX_DECIMAL_DIGITS)) - 1;
         program.require(value.first(), -max, max);
         program.require(value.second(), scale, scale);
         return value;
@@ -186,8 +185,8 @@ final class DecimalKernels {
     }
 
     private static long powerOfTen(long exponent) {
-        NotVectorizableException.unless(exponent < POWERS_OF_TEN.length);
-        return POWERS_OF_TEN[(int) exponent];
+        NotVectorizableException.unless(exponent <= LogicalType.MAX_DECIMAL_DIGITS);
+        return WideDecimals.powerOfTen((int) exponent);
     }
 
     private static long checked(long unscaled) {

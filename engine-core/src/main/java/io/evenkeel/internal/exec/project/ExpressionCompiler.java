@@ -24,26 +24,31 @@ import java.util.Optional;
  */
 final class ExpressionCompiler {
     final VectorProgram program = new VectorProgram();
-    private final RowForm rows;
-    private final Dictionary literals;
-    private final Map<Expression, RowForm> compiled = new HashMap<>();
+    final FunctionResources resources;
 
-    /** @param literals receives the constant strings */
-    ExpressionCompiler(RowForm rows, Dictionary literals) {
+    private final RowForm rows;
+    private final Map<Value, RowForm> compiled = new HashMap<>();
+
+    /** Starts an empty program on rows of a form. */
+    ExpressionCompiler(RowForm rows, FunctionResources resources) {
         this.rows = rows;
-        this.literals = literals;
+        this.resources = resources;
     }
 
     /** Returns the form of a value that is not null: a {@link Column} of primitives or strings, or a {@link Logical}. */
     @CanIgnoreReturnValue
     RowForm compile(Value value) {
+        RowForm known = compiled.get(value);
+        if (known == null) {
+            known = addSteps(value);
+            compiled.put(value, known);
+        }
+        return known;
+    }
+
+    private RowForm addSteps(Value value) {
         if (value instanceof Expression expression) {
-            RowForm known = compiled.get(expression);
-            if (known == null) {
-                known = kernel(expression).orElseGet(() -> MemoizedCall.compile(this, expression));
-                compiled.put(expression, known);
-            }
-            return known;
+            return kernel(expression).orElseGet(() -> MemoizedCall.compile(this, expression));
         } else if (value instanceof Value.Input input) {
             RowForm form = load(find(input));
             NotVectorizableException.unless(form.valueType() == Primitives.unbox(input.type()));
@@ -71,6 +76,7 @@ final class ExpressionCompiler {
         form = form != null ? form : new TimeKernels(this).compile(expression);
         form = form != null ? form : Concatenation.compile(this, expression);
         form = form != null ? form : StringCall.compile(this, expression);
+        form = form != null ? form : StringEquality.compile(this, expression);
         if (form != null) {
             compiled.put(expression, form);
         }
@@ -79,14 +85,7 @@ final class ExpressionCompiler {
 
     /** Returns the form of a part of the input over the columns of the batch. */
     RowForm find(Value.Input input) {
-        RowForm form = rows;
-        for (String accessor : input.path()) {
-            form = form.part(accessor);
-            if (form == null) {
-                throw new NotVectorizableException();
-            }
-        }
-        return form;
+        return Optional.ofNullable(rows.find(input)).orElseThrow(NotVectorizableException::new);
     }
 
     /** Gathers a value of the batch without its null flags. */
@@ -163,7 +162,7 @@ final class ExpressionCompiler {
         if (type.isPrimitive()) {
             return new Column(program.constant(PrimitiveKind.of(type).word(value)), type);
         } else if (type == String.class) {
-            return new Column(program.constant(literals.add(value), literals), type);
+            return new Column(program.constant(resources.literals.add(value), resources.literals), type);
         }
         LogicalType logical = LogicalType.ofValue(value)
                 .filter(found -> found.fits(value))

@@ -42,7 +42,7 @@ final class FunctionEvaluator {
         while (added == null && !shortcuts.isEmpty()) {
             added = shortcuts.element().compute(columns, rows, positions, count);
             if (added == null) {
-                shortcuts.remove();
+                giveUp();
             }
         }
         added = added == null && callsEachRow ? call(columns, rows, positions, count) : added;
@@ -52,6 +52,18 @@ final class FunctionEvaluator {
         Vector[] all = Arrays.copyOf(columns, columns.length + added.length);
         System.arraycopy(added, 0, all, columns.length, added.length);
         return all;
+    }
+
+    /** Returns whether no other way is left. */
+    boolean needsCalls() {
+        return shortcuts.isEmpty();
+    }
+
+    private void giveUp() {
+        ColumnFunction failed = shortcuts.remove();
+        if (failed instanceof MemoizedColumns memo && shortcuts.peek() instanceof VectorizedFunction next) {
+            next.resources.expectDistinct(memo.distinctColumns());
+        }
     }
 
     private Vector @Nullable [] call(Vector[] columns, int rows, int[] positions, int count) {

@@ -15,6 +15,7 @@ import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -54,13 +55,24 @@ final class MemoizedCall {
     }
 
     static RowForm compile(ExpressionCompiler compiler, Expression expression) {
+        compiler.resources.reserveMemo(columnsRead(compiler, expression));
         return new MemoizedCall(compiler, expression).addSteps(compiler);
+    }
+
+    /** Returns the columns of the batch that the calls read without a kernel in between. */
+    private static BitSet columnsRead(ExpressionCompiler compiler, Value value) {
+        BitSet columns =
+                value instanceof Value.Input input ? compiler.find(input).columns() : new BitSet();
+        if (value instanceof Expression call && compiler.kernel(call).isEmpty()) {
+            call.operands().forEach(operand -> columns.or(columnsRead(compiler, operand)));
+        }
+        return columns;
     }
 
     private RowForm addSteps(ExpressionCompiler compiler) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
         int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
-        int first = compiler.program.addMemoized((registers, count) -> {
+        int first = compiler.program.add((registers, count) -> {
             Vector[] found = memo.compute(registers, count, allRows, count);
             if (found == null) {
                 throw new NotVectorizableException();

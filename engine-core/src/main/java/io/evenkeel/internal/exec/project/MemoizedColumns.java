@@ -78,7 +78,7 @@ final class MemoizedColumns implements ColumnFunction {
     /** Also returns null if memoising does not pay. It must not be used again after that. */
     @Override
     public Vector @Nullable [] compute(Vector[] columns, int end, int[] positions, int count) {
-        if (calls > FREE_CALLS + rows / 4 || !prepare(columns, end)) {
+        if (hasTooManyValues() || !prepare(columns, end)) {
             return null;
         }
         if (rowNumbers.length < count) {
@@ -109,6 +109,15 @@ final class MemoizedColumns implements ColumnFunction {
             outputs[i].settle(end);
         }
         return outputs;
+    }
+
+    /** Returns its input columns if they have turned out to repeat too seldom, and otherwise none. */
+    BitSet distinctColumns() {
+        return hasTooManyValues() ? used : new BitSet();
+    }
+
+    private boolean hasTooManyValues() {
+        return calls > FREE_CALLS + rows / 4;
     }
 
     /** Makes the numbering and the table apply to some vectors, and returns whether that is possible. */

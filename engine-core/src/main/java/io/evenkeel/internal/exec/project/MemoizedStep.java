@@ -19,9 +19,9 @@ final class MemoizedStep implements VectorProgram.Step {
     private final int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
     private @Nullable MemoizedColumns memo;
 
-    private MemoizedStep(List<RowForm> inputs, Class<?> type, ColumnFunction kernel) {
+    private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel) {
         this.kernel = kernel;
-        this.memo = MemoizedColumns.ofValues(inputs, List.of(type), kernel);
+        this.memo = memo;
     }
 
     /** @param kernel computes one column from the registers, and never returns null */
@@ -30,8 +30,10 @@ final class MemoizedStep implements VectorProgram.Step {
                 .filter(operand -> !ExpressionCompiler.isLiteral(operand))
                 .map(compiler::compile)
                 .toList();
-        return new Column(
-                compiler.program.addMemoized(new MemoizedStep(inputs, expression.type(), kernel)), expression.type());
+        MemoizedColumns memo = compiler.resources.tryReserveMemo()
+                ? MemoizedColumns.ofValues(inputs, List.of(expression.type()), kernel)
+                : null;
+        return new Column(compiler.program.add(new MemoizedStep(memo, kernel)), expression.type());
     }
 
     @Override

@@ -20,7 +20,12 @@ final class NumberKernels {
             return cast(
                     compiler.program, (Column) compiler.compile(operands.get(0)), Primitives.unbox(expression.type()));
         }
-        LongBinaryOperator operation = operation(expression.signature());
+        if (expression.name().equals(Expression.ORDINAL)) {
+            return new Column(compiler.word(operands.get(0)), int.class);
+        }
+        LongBinaryOperator operation = expression.method() == null
+                ? operator(expression.signature().replace("char", "int"))
+                : method(expression.signature());
         return operation == null
                 ? null
                 : new Column(
@@ -45,7 +50,7 @@ final class NumberKernels {
         return new Column(program.map(value.number(), value.number(), conversion), type);
     }
 
-    private static @Nullable LongBinaryOperator operation(String signature) {
+    private static @Nullable LongBinaryOperator operator(String signature) {
         return switch (signature) {
             case "+(int,int)" -> (left, right) -> (int) (left + right);
             case "-(int,int)" -> (left, right) -> (int) (left - right);
@@ -66,6 +71,28 @@ final class NumberKernels {
                 (left, right) -> real(left) < real(right) ? -1 : real(left) == real(right) ? 0 : 1;
             case "cmpl(double,double)" ->
                 (left, right) -> real(left) > real(right) ? 1 : real(left) == real(right) ? 0 : -1;
+            case "-(int)" -> (word, unused) -> (int) -word;
+            case "-(long)" -> (word, unused) -> -word;
+            case "-(double)" -> (word, unused) -> bits(-real(word));
+            default -> null;
+        };
+    }
+
+    private static @Nullable LongBinaryOperator method(String signature) {
+        return switch (signature) {
+            case "Integer.compare(int,int)", "Long.compare(long,long)" -> Long::compare;
+            case "Math.abs(int)" -> (word, unused) -> Math.abs((int) word);
+            case "Math.abs(long)" -> (word, unused) -> Math.abs(word);
+            case "Math.abs(double)" -> (word, unused) -> bits(Math.abs(real(word)));
+            case "Math.floorDiv(int,int)" -> (left, right) -> Math.floorDiv((int) left, (int) right);
+            case "Math.floorDiv(long,int)", "Math.floorDiv(long,long)" -> Math::floorDiv;
+            case "Math.floorMod(int,int)", "Math.floorMod(long,int)", "Math.floorMod(long,long)" -> Math::floorMod;
+            case "Math.min(double,double)" -> (left, right) -> bits(Math.min(real(left), real(right)));
+            case "Math.max(double,double)" -> (left, right) -> bits(Math.max(real(left), real(right)));
+            case "Math.floor(double)" -> (word, unused) -> bits(Math.floor(real(word)));
+            case "Math.ceil(double)" -> (word, unused) -> bits(Math.ceil(real(word)));
+            case "Math.sqrt(double)" -> (word, unused) -> bits(Math.sqrt(real(word)));
+            case "Math.log(double)" -> (word, unused) -> bits(Math.log(real(word)));
             case "Math.min(int,int)", "Math.min(long,long)" -> Math::min;
             case "Math.max(int,int)", "Math.max(long,long)" -> Math::max;
             case "Math.round(double)" -> (word, unused) -> Math.round(real(word));

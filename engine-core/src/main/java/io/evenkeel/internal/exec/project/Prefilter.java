@@ -5,7 +5,10 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +24,9 @@ final class Prefilter {
      */
     private static final int PAUSE_BATCHES = 32;
 
-    private final Marker marker;
+    /** The cheapest comes first, and the next one takes over for good if it rejects a batch. */
+    private final Deque<Marker> markers;
+
     private final Vector marks = new Vector();
 
     /** The column with the exact marks of earlier filters, or -1 if there are none. */
@@ -43,9 +48,9 @@ final class Prefilter {
         boolean isExact();
     }
 
-    private Prefilter(Marker marker, ColumnRows rows, SerializablePredicate<Object> filter) {
+    private Prefilter(List<Marker> markers, ColumnRows rows, SerializablePredicate<Object> filter) {
         int column = rows.columns().length;
-        this.marker = marker;
+        this.markers = new ArrayDeque<>(markers);
         this.earlier = earlierMarks(rows);
         this.called = new PendingSteps(
                 List.of(new RowWork.Step(null, filter).on(rows.records()).markedBy(column)));
@@ -63,14 +68,17 @@ final class Prefilter {
         }
         VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
         if (vectorized.isPreferred()) {
-            return Optional.of(new Prefilter(vectorized, rows, filter));
+            return Optional.of(new Prefilter(List.of(vectorized), rows, filter));
         }
-        Marker partial = vectorized.isUseful() ? vectorized : null;
-        // A memoised filter must not be called for a row that an earlier one has rejected.
-        return (rows.steps().isEmpty() ? MemoizedFilter.of(rows, filter) : Optional.<Marker>empty())
-                .or(() -> ComputedFilter.of(rows, filter, earlierMarks(rows), partial))
-                .or(() -> Optional.ofNullable(partial))
-                .map(marker -> new Prefilter(marker, rows, filter));
+        List<Marker> markers = new ArrayList<>();
+        if (rows.steps().isEmpty()) { // a filter must not be called for a row that an earlier one has rejected
+            MemoizedFilter.of(rows, filter).ifPresent(markers::add);
+        }
+        ComputedFilter.of(rows, filter, earlierMarks(rows)).ifPresent(markers::add);
+        if (vectorized.isUseful()) {
+            markers.add(vectorized);
+        }
+        return markers.isEmpty() ? Optional.empty() : Optional.of(new Prefilter(markers, rows, filter));
     }
 
     private static int earlierMarks(ColumnRows rows) {
@@ -88,7 +96,7 @@ final class Prefilter {
         }
         Vector[] all = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
         all[all.length - 1] = marks;
-        return rows.with(all, isMarked && marker.isExact() ? selected : called, rows.records());
+        return rows.with(all, isMarked && markers.element().isExact() ? selected : called, rows.records());
     }
 
     private void intersect(long[] others, int count) {
@@ -104,8 +112,12 @@ final class Prefilter {
             pause--;
             return false;
         }
-        boolean isMarked = marker.mark(columns, count, marks.open(count));
-        if (!isMarked || (!marker.isExact() && sum(marks.words(count), count) > count / 2)) {
+        boolean isMarked = markers.element().mark(columns, count, marks.open(count));
+        if (!isMarked && markers.size() > 1) {
+            markers.remove();
+            return mark(columns, count);
+        }
+        if (!isMarked || (!markers.element().isExact() && sum(marks.words(count), count) > count / 2)) {
             pause = PAUSE_BATCHES;
         }
         return isMarked;

@@ -10,6 +10,7 @@ import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** Computes the new columns of a function for the rows that take one path through it. Confined to the task's thread. */
 final class ResultProgram {
@@ -72,9 +73,28 @@ final class ResultProgram {
             for (int i = 0; i < struct.parts().size(); i++) {
                 assign(struct.parts().get(i), target.parts().get(i));
             }
+        } else if (target instanceof RowForm.Elements row && row.schema() != null) {
+            for (int i = 0; i < row.parts().size(); i++) {
+                if (!isCopied(row.parts().get(i))) {
+                    assign(
+                            newValue(value, row.schema().column(i).name()),
+                            row.parts().get(i));
+                }
+            }
         } else {
             store(compiler.compile(value), one, target);
         }
+    }
+
+    /** Returns the last value that the function has given to a column of a {@code Row}. */
+    private static Value newValue(Value row, String column) {
+        if (row instanceof Value.NarrowedRow some) {
+            return newValue(some.row(), column);
+        } else if (row instanceof Value.ChangedRow change) {
+            String before = change.column().equals(column) ? change.former() : column;
+            return before != null ? newValue(change.row(), before) : Objects.requireNonNull(change.copied());
+        }
+        throw new NotVectorizableException();
     }
 
     /** Copies a part of the input, which is null where the register {@code isPresent} is 0. */
@@ -116,8 +136,6 @@ final class ResultProgram {
 
     /** The words of a null are 0. */
     private int masked(int register, int isPresent) {
-        return isPresent == one
-                ? register
-                : compiler.program.mapUnless(register, isPresent, 1, (word, flag) -> word & -flag);
+        return isPresent == one ? register : compiler.program.mask(register, isPresent);
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.Words;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,13 +83,26 @@ final class StringCall implements ColumnFunction {
     private int add(byte[] source, long range, Dictionary made) {
         int id = made.add(source, (int) (range >>> Integer.SIZE), (int) range);
         if (firstLetter != 0) {
-            byte[] bytes = made.array();
-            for (int at = made.start(id), end = made.start(id + 1); at < end; at++) {
-                int letter = bytes[at] - firstLetter;
-                bytes[at] ^= (byte) (((~letter & (letter - LETTERS)) >> Byte.SIZE) & ('a' - 'A'));
-            }
+            changeCase(made.array(), made.start(id), made.start(id + 1));
         }
         return id;
+    }
+
+    private void changeCase(byte[] ascii, int start, int end) {
+        int at = start;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            Words.set(ascii, at, changeCase(Words.get(ascii, at)));
+        }
+        for (; at < end; at++) {
+            ascii[at] = (byte) changeCase(ascii[at]);
+        }
+    }
+
+    /** An addition sets the high bit of each character from some code on, and the bit of the case is two below it. */
+    private long changeCase(long characters) {
+        long fromFirst = characters + (0x80 - firstLetter) * Words.ONES;
+        long afterLast = characters + (0x80 - firstLetter - LETTERS) * Words.ONES;
+        return characters ^ ((fromFirst & ~afterLast & Words.HIGH_BITS) >>> 2);
     }
 
     private long call(Vector[] registers, int row, @Nullable Dictionary made) {
@@ -96,6 +110,8 @@ final class StringCall implements ColumnFunction {
             throw new NotVectorizableException();
         }
         Object value = method.get(registers, row);
-        return made == null ? ((Number) value).longValue() : made.add(value);
+        return made != null
+                ? made.add(value)
+                : value instanceof Character letter ? (long) letter : ((Number) value).longValue();
     }
 }

@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
-import io.evenkeel.internal.vector.Words;
+import io.evenkeel.internal.vector.ByteSearch;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +32,10 @@ final class StringKernels {
             case "String.substring(String,int)" ->
                 (bytes, start, end, from, second) -> substring(start, end, from, end - start);
             case "String.substring(String,int,int)" -> (bytes, start, end, from, to) -> substring(start, end, from, to);
+            case "String.hashCode(String)" -> (bytes, start, end, first, second) -> hash(bytes, start, end);
+            case "String.charAt(String,int)" ->
+                (bytes, start, end, index, second) ->
+                        index >= 0 && index < end - start ? bytes[start + index] : DECLINED;
             case "String.trim(String)" -> (bytes, start, end, first, second) -> trim(bytes, start, end);
             case "String.indexOf(String,int)",
                     "String.indexOf(String,String)",
@@ -90,6 +94,14 @@ final class StringKernels {
         return from >= 0 && from <= to && to <= end - start ? range(start + from, start + to) : DECLINED;
     }
 
+    private static int hash(byte[] bytes, int start, int end) {
+        int hash = 0;
+        for (int at = start; at < end; at++) {
+            hash = 31 * hash + bytes[at];
+        }
+        return hash;
+    }
+
     private static long trim(byte[] bytes, int start, int end) {
         int from = start;
         int to = end;
@@ -104,17 +116,8 @@ final class StringKernels {
 
     /** Returns the first position of a character, or {@code end}. */
     private static int find(byte[] bytes, int start, int end, int character) {
-        int at = start;
-        for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            long matches = Words.zeros(Words.get(bytes, at) ^ (character * Words.ONES));
-            if (matches != 0) {
-                return at + Long.numberOfTrailingZeros(matches) / Byte.SIZE;
-            }
-        }
-        while (at < end && bytes[at] != character) {
-            at++;
-        }
-        return at;
+        int found = ByteSearch.find((byte) character, bytes, start, end);
+        return found < 0 ? end : found;
     }
 
     private static int findLast(byte[] bytes, int start, int end, int character) {

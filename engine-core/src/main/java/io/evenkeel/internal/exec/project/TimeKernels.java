@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -40,8 +41,28 @@ final class TimeKernels {
     RowForm compile(Expression expression) {
         List<Value> of = expression.operands();
         return switch (expression.signature()) {
-            case "Instant.getEpochSecond(Instant)", "LocalDate.toEpochDay(LocalDate)" ->
-                new Column(compiler.word(of.get(0)), long.class);
+            case "Duration.between(Instant,Instant)" -> sum(Duration.class, of.get(1), -1, words(of.get(0)));
+            case "Instant.plus(Instant,Duration)" -> sum(Instant.class, of.get(0), 1, words(of.get(1)));
+            case "Instant.minus(Instant,Duration)" -> sum(Instant.class, of.get(0), -1, words(of.get(1)));
+            case "Instant.plusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), 1, seconds(of.get(1)));
+            case "Instant.minusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), -1, seconds(of.get(1)));
+            case "Duration.toMinutes(Duration)" ->
+                new Column(ofWords(of.get(0), (seconds, nanos) -> seconds / 60), long.class);
+            case "Duration.toHours(Duration)" ->
+                new Column(ofWords(of.get(0), (seconds, nanos) -> seconds / 3_600), long.class);
+            case "Duration.toDays(Duration)" ->
+                new Column(ofWords(of.get(0), (seconds, nanos) -> seconds / DAY_SECONDS), long.class);
+            case "Duration.toMillis(Duration)" ->
+                new Column(
+                        ofWords(
+                                of.get(0),
+                                (seconds, nanos) ->
+                                        Duration.ofSeconds(seconds, nanos).toMillis()),
+                        long.class);
+            case "Instant.getEpochSecond(Instant)",
+                    "Duration.getSeconds(Duration)",
+                    "Duration.toSeconds(Duration)",
+                    "LocalDate.toEpochDay(LocalDate)" -> new Column(compiler.word(of.get(0)), long.class);
             case "Instant.toEpochMilli(Instant)" ->
                 new Column(
                         ofWords(of.get(0), (seconds, nanos) -> 1_000 * checked(seconds) + nanos / 1_000_000),
@@ -49,8 +70,7 @@ final class TimeKernels {
             case "Instant.truncatedTo(Instant,ChronoUnit)" ->
                 truncated(of.get(0), (ChronoUnit) ExpressionCompiler.literal(of.get(1)));
             case "LocalDate.ofInstant(Instant,ZoneId)" -> date(day(localSeconds(of)));
-            case "LocalDateTime.ofInstant(Instant,ZoneId)" ->
-                localTime(localSeconds(of), (Logical) compiler.compile(of.get(0)));
+            case "LocalDateTime.ofInstant(Instant,ZoneId)" -> localTime(localSeconds(of), words(of.get(0)));
             case "LocalDateTime.toLocalDate(LocalDateTime)" -> date(compiler.word(of.get(0)));
             case "LocalDateTime.getHour(LocalDateTime)" ->
                 new Column(ofWords(of.get(0), (day, nanos) -> nanos / (3_600 * SECOND_NANOS)), int.class);
@@ -67,8 +87,27 @@ final class TimeKernels {
         };
     }
 
+    private Logical words(Value time) {
+        return (Logical) compiler.compile(time);
+    }
+
+    private Logical seconds(Value number) {
+        return compiler.logical(Duration.class, compiler.word(number), program.constant(0));
+    }
+
+    /** Adds or subtracts two values of seconds and nanoseconds. */
+    private Logical sum(Class<?> type, Value instant, int sign, Logical right) {
+        Logical left = words(instant);
+        int seconds = program.map(left.first(), right.first(), (one, other) -> checked(one) + sign * checked(other));
+        int nanos = program.map(left.second(), right.second(), (one, other) -> one + sign * other);
+        return compiler.logical(
+                type,
+                program.map(seconds, nanos, (whole, excess) -> whole + Math.floorDiv(excess, SECOND_NANOS)),
+                program.map(nanos, nanos, (excess, unused) -> Math.floorMod(excess, SECOND_NANOS)));
+    }
+
     private int ofWords(Value timestamp, LongBinaryOperator operation) {
-        Logical words = (Logical) compiler.compile(timestamp);
+        Logical words = words(timestamp);
         return program.map(words.first(), words.second(), operation);
     }
 

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * to the task's thread.
  */
 final class VectorProgram {
-    /** The table and the results of a memoised step take about as much memory as this many registers. */
-    private static final int MEMO_REGISTERS = 24;
 
     /** Computes one register from earlier ones. It may return one of them. */
     @FunctionalInterface
@@ -30,7 +28,6 @@ final class VectorProgram {
     private Vector[] registers = {};
     private Vector[] columns = {};
     private int[] positions = {};
-    private int memos;
 
     /** Appends a step, and returns its register, as the following methods do. */
     @CanIgnoreReturnValue
@@ -38,11 +35,6 @@ final class VectorProgram {
 
         steps.add(step);
         return steps.size() - 1;
-    }
-
-    int addMemoized(Step step) {
-        memos++;
-        return add(step);
     }
 
     /** Gathers a column of the batch. */
@@ -93,6 +85,11 @@ final class VectorProgram {
         });
     }
 
+    /** Sets the words of a register to 0 where a null flag is 0. */
+    int mask(int register, int isPresent) {
+        return mapUnless(register, isPresent, 1, (word, flag) -> word & -flag);
+    }
+
     /** Ends the evaluation unless all words of a register are between two bounds, inclusive. */
     void require(int register, long min, long max) {
         map(register, register, (word, unused) -> {
@@ -101,9 +98,9 @@ final class VectorProgram {
         });
     }
 
-    /** Returns the memory that running it takes, in registers. */
+    /** Returns the number of registers. */
     int size() {
-        return steps.size() + MEMO_REGISTERS * memos;
+        return steps.size();
     }
 
     /** Returns the registers for the rows at one or more positions. They are valid until the next call. */
@@ -121,14 +118,8 @@ final class VectorProgram {
         if (left.isConstant() && right.isConstant()) {
             into.fill(operation.applyAsLong(left.get(0), right.get(0)));
         } else {
-            loop(left.words(count), right.words(count), operation, count, into.open(count));
+            WordLoop.of(operation).run(left.words(count), right.words(count), operation, count, into.open(count));
         }
         return into;
-    }
-
-    private static void loop(long[] left, long[] right, LongBinaryOperator operation, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[row] = operation.applyAsLong(left[row], right[row]);
-        }
     }
 }

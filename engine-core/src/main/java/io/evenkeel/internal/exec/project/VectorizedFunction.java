@@ -6,7 +6,6 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.Trace;
-import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.List;
@@ -23,10 +22,9 @@ import org.jspecify.annotations.Nullable;
  * called, which defines the result and reports any failure. Confined to the task's thread.
  */
 final class VectorizedFunction implements ColumnFunction {
-    /** These limits bound the memory and the time of the analysis. */
-    private static final int MAX_PATHS = 12;
+    /** Bounds the time of the analysis. */
+    private static final int MAX_PATHS = 48;
 
-    private static final int MAX_REGISTERS = 384;
     static final int MAX_COLUMNS = 64;
 
     private final RowForm form;
@@ -34,11 +32,10 @@ final class VectorizedFunction implements ColumnFunction {
     private final RowForm resultForm;
     private final int firstColumn;
     private final int width;
-    private final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
+    final FunctionResources resources = new FunctionResources();
     private final MergedResults results;
     private @Nullable Node root;
     private int paths;
-    private int registers;
 
     /**
      * @param tracer returns the path of rows of the form, given the answers to its first tests
@@ -110,7 +107,7 @@ final class VectorizedFunction implements ColumnFunction {
 
             this.answers = answers;
             this.trace = trace;
-            ExpressionCompiler compiler = new ExpressionCompiler(form, literals);
+            ExpressionCompiler compiler = new ExpressionCompiler(form, resources);
             if (answers.size() >= trace.tests().size()) {
                 result = new ResultProgram(compiler, trace, resultForm, firstColumn, width);
             } else if (trace.tests().get(answers.size()) instanceof Decision.Initialized used) {
@@ -118,8 +115,7 @@ final class VectorizedFunction implements ColumnFunction {
             } else {
                 branch = new BranchProgram(compiler, trace.tests().get(answers.size()));
             }
-            registers += compiler.program.size();
-            NotVectorizableException.unless(registers <= MAX_REGISTERS);
+            resources.reserve(compiler.program.size());
         }
 
         void evaluate(Vector[] columns, int[] positions, int count) {

@@ -23,6 +23,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -31,9 +33,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -54,6 +58,33 @@ final class VectorizedFunctionTest {
     enum Size {
         SMALL,
         LARGE
+    }
+
+    static final class Total {
+        String label = "none";
+        long units;
+        boolean isPaid;
+        BigDecimal amount;
+
+        Total plus(long more) {
+            units += more;
+            return this;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Total && toString().equals(other.toString());
+        }
+
+        @Override
+        public int hashCode() {
+            return toString().hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return Arrays.asList(label, units, isPaid, amount).toString();
+        }
     }
 
     record Version(long id, String note, BigDecimal amount, Instant time, Integer rank) {}
@@ -171,6 +202,9 @@ final class VectorizedFunctionTest {
                 sale -> Pair.of(sale.price().movePointRight(2), sale.price().movePointLeft(sale.quantity())),
                 sale -> Pair.of(sale.price().longValue(), net(sale).doubleValue()),
                 sale -> sale.price().compareTo(net(sale)),
+                sale -> Pair.of(
+                        new BigDecimal(sale.quantity()),
+                        sale.price().movePointRight(9).intValue()),
                 sale -> sale.price().setScale(5)));
     }
 
@@ -189,7 +223,18 @@ final class VectorizedFunctionTest {
                 sale -> sale.id() * sale.quantity() - sale.id() / 7 + Math.max(sale.id() % 5, 0),
                 sale -> Pair.of((long) (sale.weight() * sale.quantity()), (int) (sale.weight() / 2 + 1)),
                 sale -> sale.weight() < sale.quantity() ? 1 : sale.weight() >= sale.quantity() ? 2 : 3,
+                sale -> Pair.of(-sale.id() + Math.abs(-sale.quantity()), -Math.abs(sale.weight())),
+                sale -> Math.floorDiv(sale.id(), 7)
+                        + Math.floorMod(sale.quantity(), 4)
+                        + Math.floorDiv(sale.quantity(), 2),
+                sale -> Pair.of(
+                        Math.floor(sale.weight()) + 2 * Math.ceil(sale.weight()), Math.log(Math.sqrt(sale.weight()))),
+                sale -> Pair.of(Math.min(sale.weight(), 0.0), Math.max(sale.weight(), -0.0)),
                 sale -> sale.old().rank() == null ? -1L : sale.old().rank() + 1L));
+    }
+
+    private static Duration age(Sale sale) {
+        return Duration.between(sale.old().time(), sale.time());
     }
 
     @Test
@@ -207,6 +252,14 @@ final class VectorizedFunctionTest {
                 sale -> sale.time().getEpochSecond() < 0
                         ? null
                         : sale.time().atZone(BERLIN).getDayOfWeek(),
+                sale -> Pair.of(
+                        age(sale), Pair.of(age(sale).toMillis(), age(sale).toSeconds())),
+                sale -> Pair.of(
+                        age(sale).toMinutes(),
+                        Pair.of(age(sale).toHours(), age(sale).toDays())),
+                sale -> Pair.of(
+                        sale.time().plus(age(sale)).plusSeconds(sale.quantity()),
+                        sale.time().minus(Duration.ofMillis(1_500)).minusSeconds(2)),
                 sale -> ChronoUnit.DAYS.between(LocalDate.of(2025, 1, 1), sale.day())));
     }
 
@@ -224,6 +277,8 @@ final class VectorizedFunctionTest {
         List<SerializableFunction<String, ?>> functions = List.of(
                 String::length,
                 String::trim,
+                String::hashCode,
+                text -> text.charAt(1) == '/' ? 1 : text.charAt(0) - '0',
                 text -> text.substring(2),
                 text -> text.substring(1, text.indexOf('/')),
                 text -> text.indexOf("/", text.length() % 7 - 2),
@@ -273,6 +328,82 @@ final class VectorizedFunctionTest {
     }
 
     @Test
+    void switchesAndComparisonsOfStringsAreBranches() {
+        assertVectorized(List.of(
+                sale -> switch (sale.quantity()) {
+                    case -1, 2 -> "a";
+                    case 0, 3 -> sale.shop();
+                    default -> sale.code();
+                },
+                sale -> switch (sale.quantity() * 1_000) {
+                    case -9_000 -> net(sale);
+                    case 5_000 -> RATE;
+                    default -> null;
+                },
+                sale -> switch (Objects.requireNonNullElse(sale.shop(), "BB")) {
+                    case "shöp1", "Aa" -> 1;
+                    case "shöp2" -> 2;
+                    default -> 3;
+                }, // "Aa" has the hash of "BB"
+                sale -> Objects.equals(sale.old().note(), sale.shop()),
+                sale -> sale.shop() != null
+                        && sale.shop().substring(4).equals(sale.code().substring(3, 4))));
+    }
+
+    @Test
+    void enumsAreComparedByTheirOrdinals() throws Exception {
+        List<Pair<DayOfWeek, Size>> rows = IntStream.range(0, 900)
+                .mapToObj(row -> Pair.of(DayOfWeek.of(1 + row % 7), row % 5 == 0 ? null : Size.values()[row % 2]))
+                .toList();
+        List<SerializableFunction<Pair<DayOfWeek, Size>, ?>> functions = List.of(
+                row -> switch (row.key()) {
+                    case SATURDAY, SUNDAY -> row.key().name();
+                    case MONDAY -> Size.LARGE.toString();
+                    default -> "other";
+                },
+                row -> Pair.of(row.value() != Size.SMALL, Size.LARGE.equals(row.value())),
+                row -> row.value() == null ? null : Size.valueOf(row.value().toString()));
+        for (var function : functions) {
+            assertThat(isVectorized(rows, function))
+                    .as("function %d", functions.indexOf(function))
+                    .isTrue();
+        }
+    }
+
+    private static Total total(Sale sale) {
+        Total total = new Total().plus(sale.quantity());
+        Total other = new Total().plus(5);
+        (sale.isPaid() ? total : other).plus(other.units).label = sale.shop();
+        if (sale.discount() != null) {
+            total.amount = net(sale);
+            total.isPaid = sale.quantity() > 0;
+        }
+        return total;
+    }
+
+    @Test
+    void localBeansAndStringBuildersAreNotCreated() {
+        assertVectorized(List.of(
+                VectorizedFunctionTest::total,
+                sale -> Pair.of(sale.id(), sale.quantity() == 0 ? null : new Total().plus(sale.id())),
+                sale -> {
+                    StringBuilder text = new StringBuilder().append(sale.shop()).append('/');
+                    return Pair.of(text.toString(), text.append(sale.day()).toString());
+                }));
+    }
+
+    @Test
+    void aBeanThatIsReturnedTwiceStaysAnObject() {
+        ColumnRows rows = columns(sales(1));
+        SerializableFunction<Object, Object> twice = sale -> {
+            Total total = total((Sale) sale);
+            return Pair.of(total, total);
+        };
+
+        assertThat(rows.records().computed(twice, rows.columns().length)).isEmpty();
+    }
+
+    @Test
     void itGivesUpWhereTheFunctionFailsOrItsResultsDoNotFit() throws Exception {
         List<SerializableFunction<Sale, ?>> functions = List.of(
                 sale -> sale.price().add(sale.discount()),
@@ -284,6 +415,9 @@ final class VectorizedFunctionTest {
                 sale -> sale.price().setScale(-1, RoundingMode.UP),
                 sale -> sale.day().withDayOfMonth(31),
                 sale -> sale.code().repeat(2),
+                sale -> new StringBuilder().append(sale.code()).reverse().toString(),
+                sale -> Size.valueOf(sale.code()),
+                sale -> sale.time().plusSeconds(sale.id()),
                 sale -> sale.code().concat("\uD83D").concat("\uDE00"),
                 sale -> sale.isPaid() ? sale.old() : sale.changed());
         List<Sale> sales = sales(1);
@@ -304,7 +438,7 @@ final class VectorizedFunctionTest {
     }
 
     @Test
-    void theGettersOfRowsReadTheirColumns() throws Exception {
+    void theColumnsOfRowsAreReadAndChanged() throws Exception {
         Schema schema = Schema.of(List.of(
                 new Schema.Column("price", ColumnType.decimal(9, 3)),
                 new Schema.Column("units", ColumnType.of(Integer.class))));
@@ -314,6 +448,18 @@ final class VectorizedFunctionTest {
 
         assertThat(isVectorized(rows, row -> row.get("price", BigDecimal.class)))
                 .isTrue();
+        assertThat(isVectorized(
+                        rows,
+                        row -> row.with("size", ColumnType.STRING, row.getInt("units") > 0 ? "large" : null)
+                                .with("units", 0)
+                                .with("units", row.getInt("units") + 1)
+                                .rename("units", "more")
+                                .with("price", BigDecimal.valueOf(row.getInt("units"), 3))
+                                .select("price", "more", "size")))
+                .isTrue();
+        assertThat(isVectorized(rows, row -> row.with("price", BigDecimal.valueOf(row.getInt("units")))))
+                .as("rescaled")
+                .isFalse();
         assertThat(isVectorized(
                         rows,
                         row -> row.getDecimal("price") == null

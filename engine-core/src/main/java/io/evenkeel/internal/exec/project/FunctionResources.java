@@ -1,0 +1,42 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.vector.Dictionary;
+import java.util.BitSet;
+
+/** What the programs of one {@link VectorizedFunction} share, and the limit of their memory. Confined to the task's thread. */
+final class FunctionResources {
+    private static final int MAX_REGISTERS = 512;
+
+    /** The table and the results of a memo take about as much memory as this many registers. */
+    private static final int MEMO_REGISTERS = 24;
+
+    /** Receives the constant strings. */
+    final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
+
+    private BitSet distinct = new BitSet();
+    private int registers;
+
+    /** Declares that these columns, if there are any, have too many combinations for a memo. */
+    void expectDistinct(BitSet columns) {
+        distinct = columns;
+    }
+
+    /** Ends the evaluation if there is no room for more registers. */
+    void reserve(int more) {
+        registers += more;
+        NotVectorizableException.unless(registers <= MAX_REGISTERS);
+    }
+
+    /** Ends the evaluation unless a memo whose inputs include these columns may pay, and there is room for it. */
+    void reserveMemo(BitSet columns) {
+        NotVectorizableException.unless(distinct.isEmpty() || !distinct.stream().allMatch(columns::get));
+        reserve(MEMO_REGISTERS);
+    }
+
+    /** Returns whether there is room for a memo that a kernel can do without. Half of the memory is left for other steps. */
+    boolean tryReserveMemo() {
+        boolean hasRoom = registers + MEMO_REGISTERS <= MAX_REGISTERS / 2;
+        reserve(hasRoom ? MEMO_REGISTERS : 0);
+        return hasRoom;
+    }
+}
