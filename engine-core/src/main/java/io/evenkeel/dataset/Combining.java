@@ -91,7 +91,7 @@ final class Combining {
         SerializableFunction<Object, Pair<Object, Object>> both = new Projections.ToPair<>(side.key(), side.value());
         KeyedDataset<?, ?> groups = KeyedDataset.projected(
                         session, side.rows(), site, both, new Projections.Constant<>(1L))
-                .combined(site, new LongCombiner<>(LongCombiner.Kind.MAX));
+                .combined(site, new LongCombiner<>(LongCombiner.Kind.EXISTS));
         SerializableFunction<Pair<Pair<K, Object>, Object>, K> key =
                 group -> group.key().key();
         SerializableFunction<Pair<Pair<K, Object>, Object>, Long> isCounted = countsNull

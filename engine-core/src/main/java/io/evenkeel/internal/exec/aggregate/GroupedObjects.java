@@ -2,6 +2,8 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,22 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
             }
         }
         return input + 1;
+    }
+
+    @Override
+    @Nullable
+    Batch tryStore(int first, int count, BatchBuilder types) {
+        WordLayout layout = combined.layout();
+        if (layout == null || layout.hasStrings()) {
+            return null;
+        }
+        types.widen(get(first));
+        return WordColumns.toBatch(
+                combined,
+                layout,
+                first,
+                Math.min(count, Batch.maxRows(types.rowType().columns())),
+                types.rowType());
     }
 
     private boolean addsDecimals() {

@@ -17,6 +17,9 @@ import org.objectweb.asm.Type;
 
 /** Converts the objects of one {@link WordLayout} to words and back, with code generated per layout. Stateless. */
 public abstract class WordCode {
+    /** A value of a logical type takes two words. This is the second one of null. */
+    static final long NULL = Long.MIN_VALUE;
+
     private static final ClassScopedCache<WordCode> GENERATED = new ClassScopedCache<>();
 
     private static final MethodType MAKE =
@@ -312,8 +315,6 @@ public abstract class WordCode {
 
     @SuppressWarnings("NullAway") // a component may be null
     private static final class Logical extends WordCode {
-        /** The second word of null. */
-        private static final long NULL = Long.MIN_VALUE;
 
         private final LogicalType type;
 

@@ -2,7 +2,10 @@ package io.evenkeel.internal.exec.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -121,5 +124,25 @@ final class WordLayoutTest {
 
         slots.set(1, "x".repeat(1_000));
         assertThat(slots.hasObjects()).isTrue();
+    }
+
+    @Test
+    void wordsAreCopiedIntoVectorsUnlessOneIsNull() {
+        IntFunction<Object> amounts = i -> Pair.of(
+                Pair.of(-i, i / 3.0),
+                new Amount(i == 0 ? null : BigDecimal.valueOf(-i, i % 4), DayOfWeek.of(1 + i % 7), new UUID(i, -i)));
+        ObjectSlots slots = new ObjectSlots();
+        slots.resize(50);
+        IntStream.range(0, 50).forEach(i -> slots.set(i, amounts.apply(i)));
+        slots.resize(2 * ObjectSlots.FEW);
+        RowType type = RowType.of(TestBatches.CODECS.forValue(amounts.apply(1)));
+
+        Batch batch = WordColumns.toBatch(slots, slots.layout(), 10, 40, type);
+
+        assertThat(IntStream.range(0, batch.size()).mapToObj(batch::value).toList())
+                .isEqualTo(IntStream.range(10, 50).mapToObj(amounts).toList());
+        assertThat(WordColumns.toBatch(slots, slots.layout(), 0, 40, type)).isNull();
+        assertThat(WordColumns.toBatch(slots, slots.layout(), 10, 40, RowType.LONG))
+                .isNull();
     }
 }
