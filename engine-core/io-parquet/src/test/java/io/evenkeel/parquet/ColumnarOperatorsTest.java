@@ -99,7 +99,7 @@ final class ColumnarOperatorsTest {
         session.close();
     }
 
-    /** Writes and reads a result. The short batches at the ends of inputs are processed row by row. */
+    /** Writes and reads a result. Short batches at the start of an input are processed row by row. */
     private static <T> List<T> inColumns(Dataset<T> result, Class<T> type) {
         String output = directory.resolve("output").toString();
         ROW_WISE.reset();
@@ -399,5 +399,17 @@ final class ColumnarOperatorsTest {
             assertThat(resized.collect()).containsExactlyInAnyOrder(null, "é1");
             assertThat(resized.explain()).contains("in place");
         }
+    }
+
+    @Test
+    void aShortLastBatchOfAScanStaysInColumns() {
+        List<Visit> some = ALL.subList(0, 1_030);
+        String input = directory.resolve("some").toString();
+        ParquetFiles.write(session.of(some).coalesce(1), input).saveRecords(Visit.class);
+        ROW_WISE.reset();
+
+        assertThat(ParquetFiles.read(session, input).records(Visit.class).summarize(Aggregators.sumLong(Visit::id)))
+                .contains(some.stream().mapToLong(Visit::id).sum());
+        assertThat(ROW_WISE.sum()).isZero();
     }
 }

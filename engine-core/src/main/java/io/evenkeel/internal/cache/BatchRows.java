@@ -1,5 +1,6 @@
 package io.evenkeel.internal.cache;
 
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.CachedBatch;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
@@ -21,6 +22,7 @@ final class BatchRows implements Records<Object> {
     private final CachedBatch.Reader reader = new CachedBatch.Reader();
     private @Nullable CachedBatch batch;
     private @Nullable ColumnRows rows;
+    private @Nullable RecordLoops offered;
     private int next;
     private boolean closed;
 
@@ -45,7 +47,8 @@ final class BatchRows implements Records<Object> {
     public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
         for (ColumnRows current = current(); current != null; current = current()) {
             if (sink instanceof ColumnSink columns
-                    && Objects.requireNonNull(batch).isColumnar(next)) {
+                    && Objects.requireNonNull(batch).isColumnar(next, offered)) {
+                offered = current.records();
                 next = current.offer(next, columns);
             }
             next = next < 0 ? next : current.pushEach(next, sink);

@@ -35,8 +35,13 @@ public record CachedBatch(RecordLoops loops, @Nullable PackedVector[] columns, i
         }
     }
 
-    /** Returns whether it pays to offer the rows from a position on to a {@link ColumnSink}. */
-    public boolean isColumnar(int position) {
-        return size - position >= ColumnRows.FEWEST_ROWS && !loops.form().equals(CachedBatches.OPAQUE);
+    /**
+     * Returns whether it pays to offer the rows from a position on to a {@link ColumnSink}.
+     *
+     * @param offered the loops of the last batch that the sink was offered, for which it has code already; null if there was none
+     */
+    public boolean isColumnar(int position, @Nullable RecordLoops offered) {
+        return loops == offered
+                || (size - position >= ColumnRows.FEWEST_ROWS && !loops.form().equals(CachedBatches.OPAQUE));
     }
 }

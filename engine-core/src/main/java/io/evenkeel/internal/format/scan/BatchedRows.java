@@ -25,6 +25,9 @@ public final class BatchedRows {
     private @Nullable Exception failure;
     private int rejections;
 
+    /** Whether the last batch was accepted. A short one then follows it, as a single row can make an operator box its state. */
+    private boolean takesBatches;
+
     /** The sink for which columns are pruned. */
     private @Nullable ColumnSink readFor;
 
@@ -152,10 +155,11 @@ public final class BatchedRows {
         if (given == null) {
             return true;
         }
-        if (columns != null && given.size() - next >= ColumnRows.FEWEST_ROWS) {
+        if (columns != null && given.size() - next >= (takesBatches ? 1 : ColumnRows.FEWEST_ROWS)) {
             int before = next;
             next = given.offer(next, columns);
-            rejections = next == before ? rejections + 1 : 0;
+            takesBatches = next != before;
+            rejections = takesBatches ? 0 : rejections + 1;
         }
         boolean wantsMore = next >= 0 && (columns == null ? deliverEach(given, sink) : deliverRest(given, sink));
         next = next < 0 ? ~next : next;
