@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.vector.Batch;
@@ -58,10 +59,30 @@ public final class GroupTable {
         if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
             return several.accumulator(this::newStates);
         }
-        Optional<SelectionInput> selection = !takesObjects && of instanceof ObjectCombiner<?, ?> own
-                ? selections.computeIfAbsent(own, key -> Selection.of(key).map(SelectionInput::new))
-                : Optional.empty();
+        Optional<SelectionInput> selection =
+                !takesObjects && of instanceof ObjectCombiner<?, ?> own ? selectionOf(own) : Optional.empty();
         return selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
+    }
+
+    private Optional<SelectionInput> selectionOf(ObjectCombiner<?, ?> own) {
+        return selections.computeIfAbsent(own, key -> Selection.of(key).map(SelectionInput::new));
+    }
+
+    /**
+     * Declares that rows arrive in columns from now on. Returns whether the table should be cleared first, because a few single rows
+     * have made it keep objects that it could compare as words.
+     */
+    boolean expectColumns() {
+        boolean hadObjects = takesObjects;
+        takesObjects = false;
+        return hadObjects && size() <= ColumnRows.FEWEST_ROWS && comparesRanks(combiner);
+    }
+
+    private boolean comparesRanks(Combiner<?, ?> of) {
+        return of instanceof PartsCombiner<?> several
+                ? several.parts().stream().anyMatch(part -> comparesRanks(part.combiner()))
+                : of instanceof ObjectCombiner<?, ?> own
+                        && (own.add() instanceof Extremum || selectionOf(own).isPresent());
     }
 
     public int size() {

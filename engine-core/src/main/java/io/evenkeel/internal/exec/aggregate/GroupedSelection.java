@@ -47,6 +47,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     /** The ranks, until one arrives that is not in a {@link RankColumn}. It is then null, and they are in {@link #ranks}. */
     private @Nullable BestRanks words;
 
+    /** The same for a function that has a {@link SelectionTable}. */
+    private @Nullable ComparedFields fields;
+
     private final ObjectSlots ranks;
     private final GroupRows stored;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
@@ -62,6 +65,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     private boolean[] hasWinner = {};
     private @Nullable BatchView view;
+    private @Nullable Batch copied;
 
     private final SelectionInput analysis;
 
@@ -74,6 +78,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         this.words = extreme != null
                 ? new BestRanks(extreme.isMax())
                 : selection instanceof Selection.Largest ? new BestRanks(true) : null;
+        this.fields = analysis.newComparedFields();
         this.stored = new GroupRows(codecs);
         this.pending = BatchBuilder.ofValues(codecs);
     }
@@ -142,6 +147,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     private void boxRanks() {
+        if (fields != null) {
+            useRowsAsRanks(fields.size(), fields.capacity());
+            fields = null;
+        }
         if (words != null) {
             ranks.resize(words.capacity());
             for (int group = 0; group < words.size(); group++) {
@@ -150,6 +159,22 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
                 }
             }
             words = null;
+        }
+    }
+
+    private void useRowsAsRanks(int groups, int capacity) {
+        if (groups > 0) { // the slots choose their layout when they grow
+            ranks.resize(1);
+            ranks.set(0, get(0));
+        }
+        ranks.resize(capacity);
+        BatchDecoder decoder = new BatchDecoder();
+        for (int group = 0; group < groups; ) {
+            Batch rows = storedRows(group, groups - group);
+            IntFunction<@Nullable Object> values = decoder.of(rows);
+            for (int row = 0; row < rows.size(); row++) {
+                ranks.set(group++, values.apply(row));
+            }
         }
     }
 
@@ -221,11 +246,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return copy(values, rows.positions(), rows.size());
     }
 
-    /** Returns a new batch of the values at some positions, or null if they have to be copied as objects. */
+    /** Returns a reused batch of the values at some positions, or null if they have to be copied as objects. */
+    @SuppressWarnings("ReferenceEquality") // the builder keeps its type object until it widens
     private @Nullable Batch copy(ColumnRows values, int[] positions, int count) {
         pending.widen(values.row(positions[0]));
-        Batch batch = new Batch(pending.rowType());
-        return analysis.copy(values, positions, count, batch) ? batch : null;
+        copied = copied != null && copied.rowType() == pending.rowType() ? copied : new Batch(pending.rowType());
+        return analysis.copy(values, positions, count, copied) ? copied : null;
     }
 
     private void storeWinners(ColumnRows values, int count) {
@@ -273,6 +299,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             throws Exception {
         flush();
         analysis.prepare(values);
+        if (fields != null && size > 0 && fields.load(values, positions, size)) {
+            return withoutReplaced(fields.select(positions, groups, size, winners, targets));
+        }
         Optional<RankColumn> column =
                 words == null ? Optional.empty() : rankColumn(values).filter(words::accepts);
         int count = column.isPresent()
@@ -393,7 +422,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     void resize(int groups) {
         hasWinner = new boolean[groups];
         empty = Arrays.copyOf(empty, groups);
-        if (words == null) {
+        if (fields != null) {
+            fields.resize(groups);
+        } else if (words == null) {
             ranks.resize(groups);
         } else {
             words.resize(groups);
@@ -403,7 +434,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     @Override
     long groupBytes() {
-        return 2L * Integer.BYTES + 2 + (words != null ? BestRanks.GROUP_BYTES : ranks.hasObjects() ? RANK_BYTES : 0);
+        return 2L * Integer.BYTES
+                + 2
+                + (fields == null ? 0 : fields.groupBytes())
+                + (words != null ? BestRanks.GROUP_BYTES : ranks.hasObjects() ? RANK_BYTES : 0);
     }
 
     @Override

@@ -173,6 +173,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         checkCancelled.run();
         if (controller.passesThrough() && table.size() > 0) {
             flush(false); // single rows that arrived earlier
+        } else if (step == Step.PARTIAL && values.hasLate() && table.expectColumns()) {
+            writeGroups();
+            clear(false);
         }
         if (!controller.passesThrough()) {
             makeRoom(keys.size(), 0);

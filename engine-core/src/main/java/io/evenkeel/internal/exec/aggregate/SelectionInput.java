@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import java.util.BitSet;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SelectionInput {
     private final Selection selection;
+    private final Optional<SelectionTable> table;
 
     /** The loops for the last columnar input. */
     private @Nullable RecordLoops loops;
@@ -28,6 +30,13 @@ final class SelectionInput {
 
     SelectionInput(Selection selection) {
         this.selection = selection;
+        this.table = selection instanceof Selection.Proven proven ? SelectionTable.of(proven) : Optional.empty();
+    }
+
+    /** Returns an empty store for the fields that the function compares; null if it has to be called. */
+    @Nullable
+    ComparedFields newComparedFields() {
+        return table.map(ComparedFields::new).orElse(null);
     }
 
     Selection selection() {

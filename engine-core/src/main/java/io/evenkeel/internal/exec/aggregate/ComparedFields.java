@@ -1,0 +1,139 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The fields of each group's row that a {@link SelectionTable} compares, as the words of {@link RankColumn}s. Confined to the task's thread. */
+final class ComparedFields {
+    private final SelectionTable table;
+
+    /** Two for each field. */
+    private final int width;
+
+    private long[] words = {};
+    private int capacity;
+    private int size;
+
+    /** The words of the current rows. */
+    private final long[][] current;
+
+    /** The one scale that all decimals of a field have. */
+    private final long[] scales;
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long prefetched;
+
+    ComparedFields(SelectionTable table) {
+        this.table = table;
+
+        this.width = 2 * table.fields().size();
+        this.current = new long[width][0];
+        this.scales = new long[table.fields().size()];
+    }
+
+    /** Reads the fields of one or more rows. Returns false if one is null, or cannot be compared by its words. */
+    boolean load(ColumnRows rows, int[] positions, int count) {
+        if (!(rows.records().form() instanceof RowForm.Struct form) || form.valueType() != table.rows()) {
+            return false;
+        }
+        for (int field = 0; field < scales.length; field++) {
+            Optional<RankColumn> column =
+                    RankColumn.of(form.parts().get(table.fields().get(field)), rows.columns());
+            if (column.isEmpty() || !load(field, column.get(), positions, count)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean load(int field, RankColumn column, int[] positions, int count) {
+        if (current[2 * field].length < count) {
+            current[2 * field] = new long[count];
+            current[2 * field + 1] = new long[count];
+        }
+        long[] seconds = current[2 * field + 1];
+        column.gather(positions, count, current[2 * field], seconds);
+        boolean areDecimals = column.type().javaType() == BigDecimal.class;
+        scales[field] = size == 0 ? seconds[0] : scales[field];
+        for (int row = 0; row < count; row++) {
+            if (seconds[row] == RankColumn.NULL || (areDecimals && seconds[row] != scales[field])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Adds the loaded rows, and returns how many have become the row of their group.
+     *
+     * @param groups as {@link GroupedAccumulator#addAll} takes them
+     * @param winners receives the positions of those rows; it may be {@code positions}
+     * @param targets receives their groups
+     */
+    int select(int[] positions, int[] groups, int count, int[] winners, int[] targets) {
+        if (size > ObjectSlots.FEW && width > 0) {
+            prefetch(groups, count);
+        }
+        int found = 0;
+        for (int row = 0; row < count; row++) {
+            int group = GroupedAccumulator.id(groups[row]);
+            if (groups[row] < 0 || (table.replaces() >> combination(row, group) & 1) != 0) {
+                for (int word = 0; word < width; word++) {
+                    words[group * width + word] = current[word][row];
+                }
+                size = Math.max(size, group + 1);
+                winners[found] = positions[row];
+                targets[found++] = group;
+            }
+        }
+        return found;
+    }
+
+    private void prefetch(int[] groups, int count) {
+        long sum = 0;
+        for (int row = 0; row < count; row++) {
+            int at = GroupedAccumulator.id(groups[row]) * width;
+            sum += words[at] + words[at + width - 1];
+        }
+        prefetched = sum;
+    }
+
+    private int combination(int row, int group) {
+        int combination = 0;
+        for (int word = 0, at = group * width; word < width; word += 2, at += 2) {
+            int sign = Integer.signum(
+                    2 * compare(words[at], current[word][row]) + compare(words[at + 1], current[word + 1][row]));
+            combination = SelectionTable.SIGNS * combination + sign + 1;
+        }
+        return combination;
+    }
+
+    /** Unlike {@link Long#compare}, it has no branch that the CPU could mispredict. */
+    private static int compare(long left, long right) {
+        long difference = left - right;
+        long signed = difference ^ ((left ^ right) & (difference ^ left)); // corrects the sign after an overflow
+        return (int) (signed >> (Long.SIZE - 1) | (difference | -difference) >>> (Long.SIZE - 1));
+    }
+
+    /** Returns the number of groups that have had a row. */
+    int size() {
+        return size;
+    }
+
+    int capacity() {
+        return capacity;
+    }
+
+    long groupBytes() {
+        return (long) Long.BYTES * width;
+    }
+
+    /** Grows to this many groups. */
+    void resize(int groups) {
+        capacity = groups;
+        words = Arrays.copyOf(words, Math.multiplyExact(groups, width));
+    }
+}
