@@ -27,6 +27,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     private static final List<String> COMPILING = List.of(
             "-XX:CompileThresholdScaling=3",
             "-XX:FreqInlineSize=150",
+            "-XX:InlineSmallCode=1000",
             "-XX:Tier3MinInvocationThreshold=2",
             "-XX:Tier4MinInvocationThreshold=5",
             "-XX:Tier4InvocationThreshold=15000",

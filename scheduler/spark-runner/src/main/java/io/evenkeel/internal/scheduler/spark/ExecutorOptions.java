@@ -14,7 +14,7 @@ final class ExecutorOptions {
     /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
     private static final String DEFAULTS = "spark.executor.defaultJavaOptions";
 
-    private static final String COMMON = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150"
+    private static final String COMMON = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000"
             + " -XX:Tier3MinInvocationThreshold=2 -XX:Tier4MinInvocationThreshold=5"
             + " -XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=50000 -XX:Tier4BackEdgeThreshold=150000"
             + " -XX:+UseCondCardMark -XX:MetaspaceSize=128m";
