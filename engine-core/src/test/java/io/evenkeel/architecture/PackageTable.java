@@ -77,7 +77,7 @@ final class PackageTable {
         "format.file: exec.project codegen vector file packing format.compression codec.compression storage.store operator exec.operator storage codec config stats "
                 + BASE,
         "text: " + BASE,
-        "format.text: format.scan vector format.predicate text packing format.compression file format.file storage.store operator exec.operator codec config stats "
+        "format.text: format.scan exec.project codegen memory vector format.predicate text packing format.compression file format.file storage.store operator exec.operator codec config stats "
                 + BASE,
         "jdbc: " + BASE,
         "format.jdbc: jdbc format.scan codegen text format.text operator exec.operator codec config stats " + BASE,

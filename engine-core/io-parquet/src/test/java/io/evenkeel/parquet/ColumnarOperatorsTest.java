@@ -13,7 +13,6 @@ import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
-import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
@@ -78,16 +77,7 @@ final class ColumnarOperatorsTest {
 
     @BeforeAll
     static void start() {
-        session = EngineSession.builder()
-                .master("local[1]")
-                .config("evenkeel.default.parallelism", "1")
-                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
-                .listener(event -> {
-                    if (event instanceof EngineEvent.TaskRowsCounted counted) {
-                        ROW_WISE.add(counted.rowWiseRows());
-                    }
-                })
-                .build();
+        session = CountingSession.start(ROW_WISE);
         String input = directory.resolve("visits").toString();
         ParquetFiles.write(session.of(ALL).coalesce(1), input).saveRecords(Visit.class);
         visits = ParquetFiles.read(session, input).records(Visit.class);

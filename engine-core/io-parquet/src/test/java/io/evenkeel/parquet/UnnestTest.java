@@ -66,16 +66,7 @@ final class UnnestTest {
 
     @BeforeAll
     static void start() {
-        session = EngineSession.builder()
-                .master("local[1]")
-                .config("evenkeel.default.parallelism", "1")
-                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
-                .listener(event -> {
-                    if (event instanceof EngineEvent.TaskRowsCounted counted) {
-                        ROW_WISE.add(counted.rowWiseRows());
-                    }
-                })
-                .build();
+        session = CountingSession.start(ROW_WISE);
         String parquet = directory.resolve("parquet").toString();
         String json = directory.resolve("json").toString();
         ParquetFiles.write(session.of(ALL).coalesce(1), parquet).saveRecords(Order.class);

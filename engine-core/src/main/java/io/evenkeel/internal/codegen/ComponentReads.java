@@ -1,12 +1,15 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.record.Primitives;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -128,7 +131,9 @@ public final class ComponentReads {
         BitSet columns = null;
         if (rules.prunes() && !(read.isAll() && rows.equals(form) && !(rows instanceof Column))) {
             columns = new BitSet();
-            rows.addColumns(read, columns);
+            if (!isConstant(function, rows, analysis)) {
+                rows.addColumns(read, columns);
+            }
         }
         if (!rules.eliminatesCalls() || !analysis.isRemovable()) {
             return Reads.of(columns, analysis.isPure());
@@ -142,5 +147,19 @@ public final class ComponentReads {
             return new Reads(columns, column.number(), widened.type(), true, null);
         }
         return new Reads(columns, -1, Object.class, true, part);
+    }
+
+    /** Of a row that is one object, the analysis does not show whether the function tests it for null. A trace does. */
+    private static boolean isConstant(Object function, RowForm rows, Analysis analysis) {
+        if (!(rows instanceof Column
+                && rows.isNullable()
+                && analysis.isRemovable()
+                && function instanceof SerializableFunction<?, ?> traced)) {
+            return false;
+        }
+        Trace trace = LambdaAnalyzer.trace(traced, rows, List.of());
+        return trace.tests().isEmpty()
+                && trace.result() instanceof Value.Expression box
+                && box.operands().stream().allMatch(Value.Constant.class::isInstance);
     }
 }

@@ -102,7 +102,7 @@ final class ExecutionPath {
      */
     static Trace trace(
             InputShape rows,
-            @Nullable InputShape list,
+            @Nullable Traversed list,
             List<Boolean> answers,
             Function<Findings, Analysis> interpreter) {
         ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, true);
@@ -285,7 +285,9 @@ final class ExecutionPath {
             return true;
         }
         Value top = frame.getStack(frame.getStackSize() - 1);
-        if (jump == Opcodes.IFNULL || jump == Opcodes.IFNONNULL) {
+        if (traversal != null && traversal.isAtLoopBound(top)) {
+            return !traversal.hasNext();
+        } else if (jump == Opcodes.IFNULL || jump == Opcodes.IFNONNULL) {
             return isNull(top) == (jump == Opcodes.IFNULL);
         } else if (jump >= Opcodes.IF_ACMPEQ) {
             return expressions == null

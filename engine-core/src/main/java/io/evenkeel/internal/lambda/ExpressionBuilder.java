@@ -48,10 +48,12 @@ final class ExpressionBuilder {
 
     private static final String CONSTANT = "\2";
 
-    private static final String SPLIT = "split";
-
     /** The regular expressions that match exactly their last character, which is ASCII. */
     private static final Pattern ONE_CHARACTER = Pattern.compile("[\\p{ASCII}&&[^.$|()\\[{^?*+\\\\]]|\\\\\\p{Punct}");
+
+    /** Those that match one character of a class, or a run of such. */
+    private static final Pattern SEPARATORS = Pattern.compile(
+            "(" + ONE_CHARACTER + "|\\\\[sSwWdDtn]|\\\\[pP]\\{\\w+}|\\[([^\\[\\]\\\\]|\\\\[^QEc])+])\\+?");
 
     final EnumOperations enums;
 
@@ -71,23 +73,34 @@ final class ExpressionBuilder {
         return List.copyOf(roots);
     }
 
+    /** Declares that the expressions so far are known not to fail. */
+    void clearRoots() {
+        roots.clear();
+    }
+
     @Nullable
     Value operator(String name, Class<?> type, Value... operands) {
         return expression(name, null, List.of(operands), type);
     }
 
-    /** Interprets a negation or an increment. */
+    /** Interprets a negation, an increment or the length of an array. */
     @Nullable
     Value unary(AbstractInsnNode next, Value value) {
-        if (next instanceof IincInsnNode increment) {
-            return operator("+", int.class, value, new Value.Constant(increment.incr, int.class));
+        if (next.getOpcode() == Opcodes.ARRAYLENGTH && value instanceof Expression split) {
+            Value bound = path.traversal == null ? null : path.traversal.loopBound(next, split);
+            return bound != null ? bound : ofSplit(Expression.SPLIT_COUNT, int.class, split, List.of());
+        } else if (next instanceof IincInsnNode increment) {
+            Value advanced = path.traversal == null ? null : path.traversal.advance(value, increment.incr);
+            return advanced != null
+                    ? advanced
+                    : operator("+", int.class, value, new Value.Constant(increment.incr, int.class));
         }
         return next.getOpcode() >= Opcodes.INEG && next.getOpcode() <= Opcodes.DNEG
                 ? operator("-", Primitives.onStack(value.type()), value)
                 : null;
     }
 
-    /** Interprets the constructor of a decimal from an integer, or of an empty {@code StringBuilder}. */
+    /** Interprets the constructor of a decimal from an integer or a string, or of an empty {@code StringBuilder}. */
     @Nullable
     Value construct(Class<?> type, List<Value> arguments) {
         if (type == StringBuilder.class && arguments.isEmpty() && path.tracksObjects()) {
@@ -96,6 +109,9 @@ final class ExpressionBuilder {
             return builder;
         }
         Value number = type == BigDecimal.class && arguments.size() == 1 ? arguments.get(0) : null;
+        if (number != null && number.type() == String.class) {
+            return operator(Expression.PARSE_DECIMAL, type, number);
+        }
         number = number != null && number.type() == int.class ? operator(Expression.CAST, long.class, number) : number;
         return number != null && number.type() == long.class
                 ? invocation(method(type, "valueOf", long.class), List.of(number))
@@ -107,11 +123,9 @@ final class ExpressionBuilder {
     Value binary(int opcode, Value left, Value right) {
         if (opcode == Opcodes.IALOAD) {
             return enums.caseOf(left, right);
-        } else if (opcode == Opcodes.AALOAD
-                && left instanceof Expression parts
-                && parts.name().equals(SPLIT)) {
-            List<Value> of = parts.operands();
-            return operator(Expression.SPLIT_PART, String.class, of.get(0), of.get(1), right, of.get(2));
+        } else if (opcode == Opcodes.AALOAD && left instanceof Expression parts) {
+            Value element = path.traversal == null ? null : path.traversal.elementAt(parts, right);
+            return element != null ? element : ofSplit(Expression.SPLIT_PART, String.class, parts, List.of(right));
         }
         return opcode >= Opcodes.IADD && opcode <= Opcodes.DREM
                 ? operator(ARITHMETIC.get((opcode - Opcodes.IADD) / 4), Primitives.onStack(left.type()), left, right)
@@ -125,7 +139,7 @@ final class ExpressionBuilder {
                 && arguments.size() == 1
                 && !Modifier.isStatic(method.getModifiers())) {
             return ofList(method.getName(), arguments.get(0));
-        } else if (owner == String.class && method.getName().equals(SPLIT)) {
+        } else if (owner == String.class && method.getName().equals(Expression.SPLIT)) {
             return split(arguments);
         } else if (owner == StringBuilder.class) {
             return ofBuilder(method, arguments);
@@ -171,16 +185,28 @@ final class ExpressionBuilder {
                 : invocation(method(String.class, "equals", Object.class), strings);
     }
 
-    /** The array is no root, since splitting cannot fail. Any use of it but loading an element ends the path. */
-    private @Nullable Value split(List<Value> arguments) {
+    /** The array is no root, since splitting by a valid pattern cannot fail. Any use of it that is not modelled ends the path. */
+    private static @Nullable Value split(List<Value> arguments) {
         if (!(arguments.get(1) instanceof Captured constant
                 && constant.object() instanceof String regex
-                && ONE_CHARACTER.matcher(regex).matches())) {
+                && SEPARATORS.matcher(regex).matches())) {
             return null;
         }
-        Value separator = new Value.Constant((int) regex.charAt(regex.length() - 1), int.class);
         Value limit = arguments.size() == 2 ? new Value.Constant(0, int.class) : arguments.get(2);
-        return new Expression(SPLIT, null, List.of(arguments.get(0), separator, limit), String[].class);
+        return new Expression(
+                Expression.SPLIT,
+                null,
+                List.of(arguments.get(0), new Captured(Pattern.compile(regex)), limit),
+                String[].class);
+    }
+
+    /** Returns an operation on the array of a split, if that is by one character. */
+    private @Nullable Value ofSplit(String name, Class<?> type, Expression split, List<Value> more) {
+        String regex = ((Captured) split.operands().get(1)).object().toString();
+        List<Value> operands = new ArrayList<>(split.operands());
+        operands.set(1, new Value.Constant((int) regex.charAt(regex.length() - 1), int.class));
+        operands.addAll(2, more);
+        return ONE_CHARACTER.matcher(regex).matches() ? expression(name, null, operands, type) : null;
     }
 
     private @Nullable Value ofList(String method, Value list) {

@@ -99,14 +99,13 @@ public final class LambdaAnalyzer {
     }
 
     /**
-     * Does the same for one element of a list that a function goes through. The result is a pair of 1 and the function's result
-     * for the element, or of 0 if there is none.
+     * Does the same for one element of a list that a function goes through.
      *
      * @param rows the shape of pairs of the function's argument and an element
-     * @param list the shape of the list in the argument; null to trace the whole function on the rows themselves
+     * @param list null to trace the whole function on the rows themselves
      */
     public static Trace trace(
-            SerializableFunction<?, ?> function, InputShape rows, @Nullable InputShape list, List<Boolean> answers) {
+            SerializableFunction<?, ?> function, InputShape rows, @Nullable Traversed list, List<Boolean> answers) {
         List<Value> argument = List.of(list == null ? Input.ROW : ListTraversal.ARGUMENT);
         Function<Findings, Analysis> onPath =
                 findings -> interpret(function, SerializableFunction.class, argument, () -> findings);

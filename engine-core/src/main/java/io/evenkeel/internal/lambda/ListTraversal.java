@@ -11,7 +11,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -19,22 +18,24 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collector;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
- * Models a traced function that goes once through a list of its row, and returns a list with at most one result for each
+ * Models a traced function that goes once through a list of its row or the parts of a string, and returns a list with at most one result for each
  * element, as SQL's {@code UNNEST} does. It understands a stream with {@code map} and {@code filter}, {@code forEach}, and a
  * for-each loop that adds to an {@code ArrayList}. Confined to one thread.
  *
  * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave all
  * variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
  */
+@SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and the numbers of a loop
 final class ListTraversal {
     /** The input is a pair of the function's argument and an element. */
     static final Input ARGUMENT = Input.ROW.part(PartsRead.KEY, Object.class);
@@ -46,7 +47,18 @@ final class ListTraversal {
 
     private static final Value RESULTS = new Container(ArrayList.class, Special.UNSET, null);
     private static final Value COLLECTED = new Container(List.class, Special.UNSET, null);
+    private static final Value SPLIT_LIST = new Container(List.class, Special.NULL, null);
     private static final Value TO_LIST = new Value.Callbacks(Collector.class, List.of());
+
+    /** Stand for the length of the array and its index before and after an iteration. Any other code sees unknown numbers. */
+    private static final Value LENGTH = new Value.Computed(int.class);
+
+    private static final Value INDEX = new Value.Computed(int.class);
+    private static final Value NEXT_INDEX = new Value.Computed(int.class);
+
+    /** The start of a for-each loop over an array, after the instruction for its length. */
+    private static final List<Integer> ARRAY_LOOP =
+            List.of(Opcodes.ISTORE, Opcodes.ICONST_0, Opcodes.ISTORE, Opcodes.ILOAD, Opcodes.ILOAD, Opcodes.IF_ICMPGE);
 
     private enum State {
         UNUSED,
@@ -59,33 +71,43 @@ final class ListTraversal {
     }
 
     private final ExecutionPath path;
-    private final InputShape list;
+    private final Traversed list;
     private State state = State.UNUSED;
     private boolean hasResults;
 
     /** The list of the row, or the latest stream of it. */
     private Value source = Special.UNSET;
 
+    /** The array that is traversed, and the variable with its index in a loop. */
+    private Value split = Special.NULL;
+
+    private int index = -1;
+
     /** The element as far as it has got, and what was added to the results; null for none. */
     private @Nullable Value element;
 
     private @Nullable Value added;
 
-    /** The call of {@code hasNext} that starts the loop, its frame, and a copy of that before the first iteration. */
+    /** The test that starts the loop, its frame, and a copy of that before the first iteration. */
     private @Nullable AbstractInsnNode header;
 
     private @Nullable Frame<Value> frame;
     private @Nullable Frame<Value> before;
     private boolean isAtHeader;
 
-    ListTraversal(ExecutionPath path, InputShape list) {
+    ListTraversal(ExecutionPath path, Traversed list) {
         this.path = path;
         this.list = list;
     }
 
-    /** Returns a pair of 1 and the result for the element, or of 0 if there is none; null if the function returned something else. */
+    /** Returns the result that {@link Traversed} describes; null if the function returned something else. */
     @Nullable
     Value outcome(Value returned) {
+        Value result = resultForElement(returned);
+        return result != null && list == Traversed.Split.STRING ? split : result;
+    }
+
+    private @Nullable Value resultForElement(Value returned) {
         if (state == State.UNUSED && isList(returned) && !path.findings.isNullable(returned)) {
             return pair(first(returned));
         } else if (state != State.UNUSED && state != State.DONE) {
@@ -112,12 +134,16 @@ final class ListTraversal {
     }
 
     /** Sees each instruction before it is executed. */
-    @SuppressWarnings("ReferenceEquality") // the same instruction in the same call
     void visit(AbstractInsnNode next, Frame<Value> current) {
-        boolean isTest = next instanceof MethodInsnNode call
-                && call.name.equals("hasNext")
-                && call.owner.equals("java/util/Iterator");
+        boolean isTest = index >= 0
+                ? next.getOpcode() == Opcodes.IF_ICMPGE
+                : next instanceof MethodInsnNode call
+                        && call.name.equals("hasNext")
+                        && call.owner.equals("java/util/Iterator");
         if (isTest && state == State.BEFORE_LOOP) {
+            if (index >= 0) {
+                current.setLocal(index, INDEX);
+            }
             header = next;
             frame = current;
             before = new Frame<>(current);
@@ -126,10 +152,80 @@ final class ListTraversal {
         isAtHeader = next == header
                 && current == frame
                 && first != null
-                && current.getStackSize() == 1
+                && current.getStackSize() == (index < 0 ? 1 : 2)
                 && IntStream.range(0, first.getLocals())
-                        .allMatch(i -> first.getLocal(i) == Special.UNSET
-                                || first.getLocal(i).equals(current.getLocal(i)));
+                        .allMatch(i -> isUnchanged(first.getLocal(i), current.getLocal(i)));
+    }
+
+    private boolean isUnchanged(Value first, Value current) {
+        return first == INDEX && state == State.IN_LOOP
+                ? current == NEXT_INDEX
+                : first == Special.UNSET || first.equals(current);
+    }
+
+    /** Returns the length of an array if an instruction asks for it to start a for-each loop; otherwise null. */
+    @Nullable
+    Value loopBound(AbstractInsnNode length, Value array) {
+        List<AbstractInsnNode> code = Stream.iterate(length.getNext(), Objects::nonNull, AbstractInsnNode::getNext)
+                .filter(next -> next.getOpcode() >= 0)
+                .limit(ARRAY_LOOP.size())
+                .toList();
+        if (!code.stream().map(AbstractInsnNode::getOpcode).toList().equals(ARRAY_LOOP)
+                || ((VarInsnNode) code.get(2)).var != ((VarInsnNode) code.get(3)).var
+                || !chooseSplit(array)) {
+            return null;
+        }
+        index = ((VarInsnNode) code.get(2)).var;
+        state = State.BEFORE_LOOP;
+        return LENGTH;
+    }
+
+    /** Returns whether a jump with this operand is the test of that loop. */
+    boolean isAtLoopBound(Value operand) {
+        return operand == LENGTH && isAtLoopTest();
+    }
+
+    private boolean isAtLoopTest() {
+        return isAtHeader && (state == State.BEFORE_LOOP || state == State.IN_LOOP);
+    }
+
+    /** Answers the test of a loop. */
+    boolean hasNext() {
+        element = state == State.BEFORE_LOOP ? first(source) : null;
+        state = element == null ? State.DONE : State.BEFORE_NEXT;
+        return element != null;
+    }
+
+    /** Returns the element if the loop loads it from its array; otherwise null. */
+    @Nullable
+    Value elementAt(Value array, Value position) {
+        return array == split && position == INDEX ? next() : null;
+    }
+
+    private @Nullable Value next() {
+        if (state != State.BEFORE_NEXT) {
+            return null;
+        }
+        state = State.IN_LOOP;
+        return element;
+    }
+
+    /** Returns the result of an increment if it moves the loop to its next element; otherwise null. */
+    @Nullable
+    Value advance(Value position, int step) {
+        return position == INDEX && step == 1 ? NEXT_INDEX : null;
+    }
+
+    /** Makes the first array of a split the one that is traversed, and returns whether this is it. */
+    private boolean chooseSplit(Value array) {
+        if (!(list instanceof Traversed.Split) || split != Special.NULL || !(array instanceof Value.Expression)) {
+            return false;
+        }
+        split = array;
+        if (list == Traversed.Split.ELEMENTS) {
+            Objects.requireNonNull(path.expressions).clearRoots();
+        }
+        return true;
     }
 
     /** Returns the list of results if that is what a constructor creates; otherwise null. */
@@ -146,18 +242,13 @@ final class ListTraversal {
     }
 
     /** Returns the result of a call that is a part of the traversal; otherwise null. */
-    @SuppressWarnings("ReferenceEquality") // each stream can be used once
     @Nullable
     Value call(Calls calls, Method method, List<Value> arguments) {
         String name = method.getName();
         if (!ClassFiles.isJdk(method.getDeclaringClass())) {
             return null;
         } else if (Modifier.isStatic(method.getModifiers())) {
-            return method.getDeclaringClass() == Collectors.class && name.equals("toList")
-                    ? TO_LIST
-                    : method.getDeclaringClass() == Collections.class && name.equals("emptyList")
-                            ? new Value.Captured(List.of())
-                            : null;
+            return ofFactory(calls, method, arguments);
         }
         Value receiver = arguments.get(0);
         Value last = arguments.get(arguments.size() - 1);
@@ -176,6 +267,18 @@ final class ListTraversal {
             return new Value.Constant(1, boolean.class);
         }
         return null;
+    }
+
+    private @Nullable Value ofFactory(Calls calls, Method method, List<Value> arguments) {
+        boolean takesArray = List.of(method.getParameterTypes()).equals(List.of(Object[].class));
+        return switch (method.getDeclaringClass().getSimpleName() + '.' + method.getName()) {
+            case "Collectors.toList" -> TO_LIST;
+            case "Collections.emptyList" -> new Value.Captured(List.of());
+            case "Arrays.asList", "List.of" -> takesArray && chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;
+            case "Arrays.stream", "Stream.of" ->
+                takesArray && chooseSplit(arguments.get(0)) ? ofList(calls, "stream", SPLIT_LIST, SPLIT_LIST) : null;
+            default -> null;
+        };
     }
 
     private @Nullable Value ofList(Calls calls, String name, Value receiver, Value argument) {
@@ -218,15 +321,10 @@ final class ListTraversal {
     }
 
     private @Nullable Value ofIterator(String name) {
-        if (name.equals("hasNext") && isAtHeader && (state == State.BEFORE_LOOP || state == State.IN_LOOP)) {
-            element = state == State.BEFORE_LOOP ? first(source) : null;
-            state = element == null ? State.DONE : State.BEFORE_NEXT;
-            return new Value.Constant(element == null ? 0 : 1, boolean.class);
-        } else if (name.equals("next") && state == State.BEFORE_NEXT) {
-            state = State.IN_LOOP;
-            return element;
+        if (name.equals("hasNext") && isAtLoopTest()) {
+            return new Value.Constant(hasNext() ? 1 : 0, boolean.class);
         }
-        return null;
+        return name.equals("next") ? next() : null;
     }
 
     private Value newStream() {
@@ -241,11 +339,16 @@ final class ListTraversal {
     }
 
     private boolean isList(Value value) {
-        return value instanceof Input && list.equals(path.shapeOf(value));
+        return list instanceof Traversed.ListPart part
+                ? value instanceof Input && part.list().equals(path.shapeOf(value))
+                : value == SPLIT_LIST;
     }
 
     /** Returns the element, or null if the list is empty. */
     private @Nullable Value first(Value ofRow) {
-        return Objects.requireNonNull(path.expressions).isEmpty(ofRow) ? null : path.findings.typed(ELEMENT);
+        boolean isEmpty = list instanceof Traversed.Split
+                ? list == Traversed.Split.STRING || path.findings.isNullable(ELEMENT)
+                : Objects.requireNonNull(path.expressions).isEmpty(ofRow);
+        return isEmpty ? null : path.findings.typed(ELEMENT);
     }
 }

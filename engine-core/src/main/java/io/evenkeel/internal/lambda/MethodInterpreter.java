@@ -263,7 +263,11 @@ final class MethodInterpreter extends Interpreter<Value> {
     @Override
     public Value unaryOperation(AbstractInsnNode next, Value value) {
         int opcode = next.getOpcode();
-        if (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S) {
+        ExpressionBuilder expressions = findings.expressions();
+        Value known = expressions == null ? null : expressions.unary(next, value);
+        if (known != null) {
+            return known;
+        } else if (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S) {
             return values.convert(value, CONVERSIONS.get(opcode - Opcodes.I2L));
         } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
             return value;
@@ -291,15 +295,8 @@ final class MethodInterpreter extends Interpreter<Value> {
             }
             case Opcodes.PUTSTATIC -> effect("writes the static field " + ((FieldInsnNode) next).name, value);
             case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> effect("takes a lock", value);
-            default -> arithmetic(next, value);
+            default -> values.compute(Primitives.onStack(value.type()), value); // negation, increment, branches
         };
-    }
-
-    /** Interprets a negation, an increment or a branch. */
-    private Value arithmetic(AbstractInsnNode next, Value value) {
-        ExpressionBuilder expressions = findings.expressions();
-        Value known = expressions == null ? null : expressions.unary(next, value);
-        return known != null ? known : values.compute(Primitives.onStack(value.type()), value);
     }
 
     private Value array(Class<?> type, Value length) {

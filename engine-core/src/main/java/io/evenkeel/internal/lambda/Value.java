@@ -390,6 +390,15 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** The number of elements in a list of the input. */
         public static final String SIZE = "size";
 
+        /** The array of {@link String#split}. It takes the string, a constant pattern of one character or of a run of such, and the limit. */
+        public static final String SPLIT = "split";
+
+        /** The length of that array. It takes the string, an ASCII separator and the limit. */
+        public static final String SPLIT_COUNT = "splitCount";
+
+        /** The constructor of {@code BigDecimal} from a string. */
+        public static final String PARSE_DECIMAL = "parseDecimal";
+
         /** An element of {@link String#split}. It takes the string, an ASCII separator, the index and the limit. */
         public static final String SPLIT_PART = "splitPart";
 

@@ -96,7 +96,7 @@ final class RowWiseReasons {
 
     private static Optional<String> reason(RowSource<?> source) {
         Class<?> type = source.batchedClass().filter(RowClass::isRowClass).orElse(null);
-        if (ScannedRows.layout(source).isPresent()) {
+        if (ScannedRows.layout(source).isPresent() || source.batchedClass().equals(Optional.of(String.class))) {
             return Optional.empty();
         } else if (type == null) {
             return Optional.of("the source returns objects, not columns");
@@ -115,7 +115,8 @@ final class RowWiseReasons {
             return reason("predicate", filter.predicate(), rows);
         }
         if (operator instanceof FlatMapOperator) {
-            return Optional.of("the operator takes one row at a time, unless it unnests a list of a scan");
+            return Optional.of(
+                    "the operator takes one row at a time, unless it unnests a list of a scan or splits a string");
         }
         return operator instanceof NameOperator || operator.acceptsBatches()
                 ? Optional.empty()

@@ -75,7 +75,7 @@ public final class GroupTable {
     boolean expectColumns() {
         boolean hadObjects = takesObjects;
         takesObjects = false;
-        return hadObjects && size() <= ColumnRows.FEWEST_ROWS && comparesRanks(combiner);
+        return hadObjects && size() <= ColumnRows.SINGLE_ROWS_FIRST && comparesRanks(combiner);
     }
 
     private boolean comparesRanks(Combiner<?, ?> of) {

@@ -5,21 +5,20 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.ElementPairs;
 import io.evenkeel.internal.exec.project.PushListener;
 import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.UnnestedRows;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The input of a {@code flatMap}. If its function only maps and filters the elements of a list that a scan has read into child
- * vectors, the results are passed on in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink
+ * vectors, or the parts of a string, the results are passed on in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink
  * takes the results one at a time. Confined to the task's thread.
  */
 final class UnnestSink implements ColumnSink {
@@ -47,7 +46,7 @@ final class UnnestSink implements ColumnSink {
     /** How rows like the last ones are unnested; the filter is null if they are not. */
     private @Nullable ColumnRows planned;
 
-    private int list;
+    private @Nullable ElementPairs source;
     private @Nullable RowFilter filter;
     private @Nullable UnnestedRows unnested;
 
@@ -91,40 +90,35 @@ final class UnnestSink implements ColumnSink {
             plan(rows);
         }
         RowFilter steps = filter;
-        ColumnRows elements =
-                isOff || steps == null || rows.size() > positions.length ? null : UnnestedRows.elementsOf(rows, list);
-        return steps == null || elements == null
-                ? calling.acceptAll(rows)
-                : unnest(rows, elements, steps.find(rows, 0, rows.size(), positions));
+        ElementPairs elements = source;
+        if (isOff || steps == null || elements == null || rows.size() > positions.length) {
+            return calling.acceptAll(rows);
+        }
+        int count = steps.find(rows, 0, rows.size(), positions);
+        if (elements.open(rows, positions, count)) {
+            return unnest(rows, elements, count);
+        }
+        isOff = elements.hasGivenUp();
+        return calling.acceptAll(rows);
     }
 
-    /** Chooses the first list that the function reads. */
     private void plan(ColumnRows rows) {
         planned = rows;
-        filter = null;
         unnested = null;
-        Class<?>[] types = rows.records().form().types();
-        if (rows.isMapped()
-                || !rows.reads().rules().eliminatesCalls()
-                || !Arrays.asList(types).contains(List.class)) {
-            return;
-        }
-        BitSet read = rows.reads().components(function);
-        list = IntStream.range(0, types.length)
-                .filter(column -> types[column] == List.class && (read == null || read.get(column)))
-                .findFirst()
-                .orElse(-1);
-        filter = list < 0 ? null : RowFilter.of(rows).orElse(null);
-        positions = new int[Batch.MAX_ROWS];
+        source = isOff || rows.isMapped() || !rows.reads().rules().eliminatesCalls()
+                ? null
+                : ElementPairs.of(rows, function).orElse(null);
+        filter = source == null ? null : RowFilter.of(rows).orElse(null);
+        positions = new int[filter == null ? 0 : Batch.MAX_ROWS];
     }
 
-    private int unnest(ColumnRows rows, ColumnRows elements, int count) throws Exception {
+    private int unnest(ColumnRows rows, ElementPairs elements, int count) throws Exception {
         PushListener listener = rows.pushListener();
         for (int from = 0, to; from < count; from = to) {
             UnnestedRows pairs = prepare(rows, elements);
             int wanted = Math.min(count - from, Math.max(MIN_PACED_ROWS, listener.rowsAtATime()));
-            to = pairs == null ? from : pairs.pair(rows, positions, from, from + wanted);
-            ColumnRows results = (pairs == null || to == from) ? null : pairs.evaluate(rows, elements);
+            to = pairs == null ? from : elements.pair(positions, from, from + wanted);
+            ColumnRows results = (pairs == null || to == from) ? null : pairs.evaluate(rows);
             boolean wantsMore;
             if (pairs != null && results != null) {
                 wantsMore = emit(results, pairs) && listener.passedInColumns(to - from);
@@ -144,10 +138,10 @@ final class UnnestSink implements ColumnSink {
     }
 
     /** Returns null until a result has shown its class. */
-    private @Nullable UnnestedRows prepare(ColumnRows rows, ColumnRows elements) {
+    private @Nullable UnnestedRows prepare(ColumnRows rows, ElementPairs elements) {
         Object example = operator.example();
-        if (example != null && (unnested == null || !unnested.takes(elements))) {
-            unnested = UnnestedRows.of(rows, list, elements, function, example).orElse(null);
+        if (example != null && (unnested == null || !unnested.takesElements())) {
+            unnested = UnnestedRows.of(rows, elements, function, example).orElse(null);
             isOff = unnested == null;
         }
         return unnested;

@@ -33,6 +33,12 @@ public final class ColumnRows {
     /** Generated loops do not pay for fewer rows. */
     public static final int FEWEST_ROWS = 1 << 9;
 
+    /**
+     * A scan of text lines passes this many rows singly before it offers batches. A task of few, slow rows can then be split
+     * at any of them, and a small job generates no code.
+     */
+    public static final int SINGLE_ROWS_FIRST = 1 << 12;
+
     /** The pages of this many rows stay in the TLB until the rows are created. */
     private static final int PREFETCHED_ROWS = 128;
 

@@ -28,7 +28,8 @@ final class Concatenation implements ColumnFunction {
     /** Returns null if it is no such operation. */
     static @Nullable RowForm compile(ExpressionCompiler compiler, Expression expression) {
         return expression.name().equals(Expression.CONCAT) || expression.name().equals("String.concat")
-                ? MemoizedStep.compile(compiler, expression, new Concatenation(compiler, expression.operands()))
+                ? MemoizedStep.compile(
+                        compiler, expression, String.class, new Concatenation(compiler, expression.operands()))
                 : null;
     }
 

@@ -152,7 +152,9 @@ final class ExpressionCompiler {
         } else if (value instanceof Value.Constant constant) {
             PrimitiveKind kind = PrimitiveKind.of(constant.type());
             return kind.boxed(
-                    kind == PrimitiveKind.BOOLEAN ? constant.number().longValue() : kind.word(constant.number()));
+                    kind == PrimitiveKind.BOOLEAN || kind == PrimitiveKind.CHAR
+                            ? constant.number().longValue()
+                            : kind.word(constant.number()));
         }
         throw new NotVectorizableException();
     }

@@ -24,16 +24,15 @@ final class MemoizedStep implements VectorProgram.Step {
         this.memo = memo;
     }
 
-    /** @param kernel computes one column from the registers, and never returns null */
-    static Column compile(ExpressionCompiler compiler, Expression expression, ColumnFunction kernel) {
+    /** @param kernel computes one column of the type from the registers, and never returns null */
+    static Column compile(ExpressionCompiler compiler, Expression expression, Class<?> type, ColumnFunction kernel) {
         List<RowForm> inputs = expression.operands().stream()
                 .filter(operand -> !ExpressionCompiler.isLiteral(operand))
                 .map(compiler::compile)
                 .toList();
-        MemoizedColumns memo = compiler.resources.tryReserveMemo()
-                ? MemoizedColumns.ofValues(inputs, List.of(expression.type()), kernel)
-                : null;
-        return new Column(compiler.program.add(new MemoizedStep(memo, kernel)), expression.type());
+        MemoizedColumns memo =
+                compiler.resources.tryReserveMemo() ? MemoizedColumns.ofValues(inputs, List.of(type), kernel) : null;
+        return new Column(compiler.program.add(new MemoizedStep(memo, kernel)), type);
     }
 
     @Override

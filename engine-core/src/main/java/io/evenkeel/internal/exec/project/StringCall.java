@@ -1,23 +1,34 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
+import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Applies one of the {@link StringKernels}, and calls the method for the strings that it cannot take. Confined to the task's thread. */
+/** Applies one of the {@link StringKernels} or {@link ParseKernels}, and calls the method for the strings that it cannot take. Confined to the task's thread. */
 final class StringCall implements ColumnFunction {
+    /** The strings of a scan's batch fit, although it ends only after they have reached its limit. */
+    private static final int MAX_BYTES = 2 * Batch.MAX_BYTES;
+
     private static final int LETTERS = 26;
+    private static final int ROWS_PER_CALL = 4;
 
     private final StringKernels.Kernel kernel;
 
-    /** Null if the kernel takes any string for which the operation does not fail. */
+    /** Which word of a logical type it computes. */
+    private final boolean isSecondWord;
+
+    /** Null for an operator. Its kernel gets any string, and ends the evaluation by declining one. */
     private final MemoizedCall.@Nullable Operand method;
 
     private final int strings;
@@ -31,7 +42,12 @@ final class StringCall implements ColumnFunction {
     private final Vector result = new Vector();
     private int lastLength;
 
-    private StringCall(ExpressionCompiler compiler, Expression call, StringKernels.Kernel kernel) {
+    /** A call costs more than the whole function does per row, so it gives up if this balance of calls against rows gets too high. */
+    private long excessCalls;
+
+    private StringCall(
+            ExpressionCompiler compiler, Expression call, StringKernels.Kernel kernel, boolean isSecondWord) {
+        this.isSecondWord = isSecondWord;
         this.kernel = kernel;
         this.strings = compiler.word(call.operands().get(0));
         this.first = integer(compiler, call.operands(), 1);
@@ -45,7 +61,24 @@ final class StringCall implements ColumnFunction {
     /** Returns null if it is no such operation. */
     static @Nullable RowForm compile(ExpressionCompiler compiler, Expression call) {
         StringKernels.Kernel kernel = StringKernels.of(call);
-        return kernel == null ? null : MemoizedStep.compile(compiler, call, new StringCall(compiler, call, kernel));
+        List<StringKernels.Kernel> kernels = kernel == null ? ParseKernels.of(call) : List.of(kernel);
+        if (kernels.isEmpty()) {
+            return null;
+        }
+        Class<?> type = Primitives.unbox(call.type());
+        Optional<LogicalType> logical = LogicalType.of(type);
+        List<RowForm.Column> words = new ArrayList<>();
+        for (StringKernels.Kernel each : kernels) {
+            words.add(MemoizedStep.compile(
+                    compiler,
+                    call,
+                    logical.isPresent() ? long.class : type,
+                    new StringCall(compiler, call, each, !words.isEmpty())));
+        }
+        return logical.isPresent()
+                ? compiler.logical(
+                        type, words.get(0).number(), words.get(words.size() - 1).number())
+                : words.get(0);
     }
 
     private static int integer(ExpressionCompiler compiler, List<Value> operands, int index) {
@@ -57,7 +90,9 @@ final class StringCall implements ColumnFunction {
     @Override
     public Vector[] compute(Vector[] registers, int rows, int[] positions, int count) {
         Dictionary values = registers[strings].dictionary();
-        NotVectorizableException.unless(values.isUtf8() && (long) values.longest() * count <= Batch.MAX_BYTES);
+        NotVectorizableException.unless(excessCalls <= Batch.MAX_ROWS);
+        excessCalls -= rows / ROWS_PER_CALL;
+        NotVectorizableException.unless(values.isUtf8());
         Dictionary made =
                 returnsStrings ? Dictionary.flat(Concatenation.STRINGS, count, lastLength + lastLength / 8) : null;
         long[] ids = registers[strings].words(rows);
@@ -67,6 +102,11 @@ final class StringCall implements ColumnFunction {
         for (int i = 0; i < count; i++) {
             int row = positions[i];
             int id = (int) ids[row];
+            int before = positions[Math.max(0, i - 1)];
+            if (i > 0 && id == ids[before] && firsts[row] == firsts[before] && seconds[row] == seconds[before]) {
+                into[row] = into[before]; // as for the elements of one row after an unnest
+                continue;
+            }
             long word = method == null || values.isAscii(id)
                     ? kernel.apply(values.array(), values.start(id), values.start(id + 1), (int) firsts[row], (int)
                             seconds[row])
@@ -74,6 +114,7 @@ final class StringCall implements ColumnFunction {
             into[row] = word == StringKernels.DECLINED
                     ? call(registers, row, made)
                     : made == null ? word : add(values.array(), word, made);
+            NotVectorizableException.unless(made == null || made.start(made.size()) <= MAX_BYTES);
         }
         lastLength = made == null ? 0 : made.start(made.size());
         result.use(made);
@@ -109,9 +150,14 @@ final class StringCall implements ColumnFunction {
         if (method == null) {
             throw new NotVectorizableException();
         }
+        excessCalls++;
         Object value = method.get(registers, row);
-        return made != null
-                ? made.add(value)
-                : value instanceof Character letter ? (long) letter : ((Number) value).longValue();
+        if (made != null) {
+            return made.add(value);
+        }
+        return LogicalType.ofValue(value)
+                .map(type -> isSecondWord ? type.second(value) : type.first(value))
+                .orElseGet(() ->
+                        PrimitiveKind.of(Primitives.unbox(value.getClass())).word(value));
     }
 }

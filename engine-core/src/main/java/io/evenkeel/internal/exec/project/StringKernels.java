@@ -11,9 +11,6 @@ final class StringKernels {
     /** The result of a kernel that leaves a string to the method itself. */
     static final long DECLINED = Long.MIN_VALUE;
 
-    private static final int MAX_INT_DIGITS = 9;
-    private static final int MAX_LONG_DIGITS = 18;
-
     private StringKernels() {}
 
     /** Computes a number from a string of ASCII, or a {@link #range} of it. */
@@ -51,10 +48,7 @@ final class StringKernels {
                 separator < 0
                         ? null
                         : (bytes, start, end, first, second) -> (long) findLast(bytes, start, end, separator) - start;
-            case "Integer.parseInt(String)" ->
-                (bytes, start, end, first, second) -> parse(bytes, start, end, MAX_INT_DIGITS);
-            case "Long.parseLong(String)" ->
-                (bytes, start, end, first, second) -> parse(bytes, start, end, MAX_LONG_DIGITS);
+
             case "String.toLowerCase(String)",
                     "String.toUpperCase(String)",
                     "String.toLowerCase(String,Locale)",
@@ -64,6 +58,8 @@ final class StringKernels {
                 int limit = (int) ExpressionCompiler.literal(call.operands().get(3));
                 yield (bytes, start, end, first, index) -> part(bytes, start, end, separator, index, limit);
             }
+            case Expression.SPLIT_COUNT + "(String,int,int)" ->
+                (bytes, start, end, first, limit) -> countParts(bytes, start, end, separator, limit);
             default -> null;
         };
     }
@@ -128,17 +124,6 @@ final class StringKernels {
         return at;
     }
 
-    private static long parse(byte[] bytes, int start, int end, int maxDigits) {
-        long number = 0;
-        for (int at = start; at < end; at++) {
-            if (bytes[at] < '0' || bytes[at] > '9') {
-                return DECLINED;
-            }
-            number = 10 * number + bytes[at] - '0';
-        }
-        return end > start && end - start <= maxDigits ? number : DECLINED;
-    }
-
     /** Returns an element of {@link String#split}. It works on any UTF-8, and declines if there is no such element. */
     private static long part(byte[] bytes, int start, int end, int separator, int index, int limit) {
         int from = start;
@@ -156,5 +141,15 @@ final class StringKernels {
         return isRemoved
                 ? DECLINED
                 : range(from, limit > 0 && index == limit - 1 ? end : find(bytes, from, end, separator));
+    }
+
+    /** Returns the length of the result of {@link String#split}. It works on any UTF-8. */
+    private static int countParts(byte[] bytes, int start, int end, int separator, int limit) {
+        int last = end;
+        while (limit == 0 && last > start && bytes[last - 1] == separator) {
+            last--;
+        }
+        int parts = last == start && end > start ? 0 : 1 + ByteSearch.count((byte) separator, bytes, start, last);
+        return limit > 0 ? Math.min(parts, limit) : parts;
     }
 }

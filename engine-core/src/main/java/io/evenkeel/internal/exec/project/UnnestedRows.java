@@ -11,7 +11,6 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,11 +21,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the function of a {@code flatMap} on vectors, for rows of one form. It pairs each row with every element of one
- * of its lists, or once with none, and applies a {@link VectorizedFunction} to these pairs. Confined to the task's thread.
+ * Evaluates the function of a {@code flatMap} on vectors, for rows of one form. It applies a {@link VectorizedFunction} to their
+ * {@link ElementPairs}. Confined to the task's thread.
  */
 public final class UnnestedRows {
-    private final int list;
+    private final ElementPairs elements;
     private final RowForm elementForm;
     private final VectorizedFunction function;
     private final RecordLoops results;
@@ -34,36 +33,34 @@ public final class UnnestedRows {
     /** Selects the pairs that have a result, by the first column. */
     private final List<RowWork.Step> selection;
 
-    /** The columns of the rows followed by those of the elements, and the positions of each pair in both. */
+    /** The columns of the rows followed by those of the elements. */
     private final Vector[] pairs;
 
-    private final int[] parents = new int[Batch.MAX_ROWS];
-    private final int[] children = new int[Batch.MAX_ROWS];
     private final int[] allPairs = IntStream.range(0, Batch.MAX_ROWS).toArray();
-    private int size;
+
     private boolean selects;
 
     private UnnestedRows(
-            ColumnRows rows, int list, ColumnRows elements, SerializableFunction<?, ?> expansion, RowForm resultForm) {
-        this.list = list;
-        this.elementForm = elements.records().form();
+            ColumnRows rows, ElementPairs elements, SerializableFunction<?, ?> expansion, RowForm resultForm) {
+        this.elements = elements;
+        this.elementForm = elements.elementForm();
         RowForm both = Struct.pair(rows.records().form(), elementForm.moved(rows.columns().length));
         this.function = new VectorizedFunction(
                 both,
-                answers -> LambdaAnalyzer.trace(expansion, both, new Column(list, List.class), answers),
+                answers -> LambdaAnalyzer.trace(expansion, both, elements.traversed(), answers),
                 Struct.pair(new Column(0, int.class), resultForm),
                 0);
         this.results = rows.records().on(resultForm);
         this.selection = new PendingSteps(List.of(RowWork.Step.selecting(0, results)));
-        this.pairs = new Vector[rows.columns().length + elements.columns().length];
+        this.pairs = new Vector[rows.columns().length + elementForm.columns().length()];
         Arrays.setAll(pairs, column -> new Vector());
     }
 
     /** Returns the evaluator for results like an example; empty unless they are single values or records of such. */
     public static Optional<UnnestedRows> of(
-            ColumnRows rows, int list, ColumnRows elements, SerializableFunction<?, ?> expansion, Object example) {
+            ColumnRows rows, ElementPairs elements, SerializableFunction<?, ?> expansion, Object example) {
         return Optional.ofNullable(formOf(Object.class, example, new AtomicInteger(1), 0))
-                .map(form -> new UnnestedRows(rows, list, elements, expansion, form));
+                .map(form -> new UnnestedRows(rows, elements, expansion, form));
     }
 
     private static @Nullable RowForm formOf(
@@ -92,45 +89,21 @@ public final class UnnestedRows {
         return new Struct(shape, parts);
     }
 
-    /** Returns the elements of a column of lists; null unless they are in child vectors. */
-    public static @Nullable ColumnRows elementsOf(ColumnRows rows, int list) {
-        return rows.columns()[list].dictionary().listElements() instanceof ListElements elements
-                ? elements.rows()
-                : null;
-    }
-
-    public boolean takes(ColumnRows elements) {
-        return elements.records().form().equals(elementForm);
-    }
-
-    /** Pairs as many of the rows at {@code positions[from..to)} as fit into a batch and have their elements in vectors. Returns the index after the last. */
-    public int pair(ColumnRows rows, int[] positions, int from, int to) {
-        Dictionary lists = rows.columns()[list].dictionary();
-        long[] ids = rows.columns()[list].words(rows.end());
-        size = 0;
-        for (int index = from; index < to; index++) {
-            int id = (int) ids[positions[index]];
-            int length = lists.length(id);
-            int first = length == 0 ? 0 : lists.start(id);
-            int end = first + Math.max(1, length);
-            if (size + end - first > Batch.MAX_ROWS || lists.listSize(id) != length) {
-                return index;
-            }
-            for (int child = first; child < end; child++) {
-                parents[size] = positions[index];
-                children[size++] = child;
-            }
-        }
-        return to;
+    /** Returns whether the elements of the open batch have the form that it was created for. */
+    public boolean takesElements() {
+        return elements.elementForm().equals(elementForm);
     }
 
     /** Returns the results of the last pairs, or null if the function has to be called. */
-    public @Nullable ColumnRows evaluate(ColumnRows rows, ColumnRows elements) {
+    public @Nullable ColumnRows evaluate(ColumnRows rows) {
+        int size = elements.size;
         int width = rows.columns().length;
         for (int column = 0; column < pairs.length; column++) {
-            Vector source = column < width ? rows.columns()[column] : elements.columns()[column - width];
-            int[] positions = column < width ? parents : children;
-            pairs[column].defer(into -> into.pick(source, positions, 0, size));
+            int number = column;
+            pairs[column].defer(
+                    column < width
+                            ? into -> into.pick(rows.columns()[number], elements.parents, 0, size)
+                            : into -> elements.load(number - width, into));
         }
         Vector[] columns = function.compute(pairs, size, allPairs, size);
         if (columns == null) {
@@ -149,6 +122,6 @@ public final class UnnestedRows {
 
     /** Returns the position of the row of one of the last pairs. */
     public int parent(int pair) {
-        return parents[pair];
+        return elements.parents[pair];
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.text;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.text.LineEnding;
 import io.evenkeel.text.Malformed;
 import java.io.Closeable;
 import java.io.IOException;
@@ -119,6 +120,11 @@ public final class LinesOfSplit implements Closeable {
     /** Returns the piece's lines after the current one that leave {@code slack} bytes of the buffer after them. */
     public LinesAhead ahead(int slack) {
         return current().ahead(slack, decoder instanceof Utf8Decoder);
+    }
+
+    /** Returns whether a carriage return before the line feed of such a line belongs to its end. */
+    boolean endsLinesAtCrLf() {
+        return current().text().dialect().lineEnding() == LineEnding.LF_OR_CRLF;
     }
 
     /** Reads more bytes if there are too few for such a line, and returns whether it did. */

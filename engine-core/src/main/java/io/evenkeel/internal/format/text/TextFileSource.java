@@ -64,6 +64,11 @@ public final class TextFileSource implements FileSource<String> {
     }
 
     @Override
+    public Optional<Class<?>> batchedClass() {
+        return Optional.of(String.class);
+    }
+
+    @Override
     public int partitions() {
         return splits.count();
     }

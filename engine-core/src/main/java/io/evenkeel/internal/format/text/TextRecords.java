@@ -2,6 +2,8 @@ package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.exec.operator.Divisible;
 import io.evenkeel.internal.exec.operator.InputSlice;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -23,8 +25,12 @@ record TextRecords(LinesOfSplit lines) implements Records<String>, Divisible {
 
     @Override
     public boolean forEachRemaining(Sink<? super String> sink) throws Exception {
-        while (lines.advance()) {
-            if (!sink.accept(lines.line())) {
+        LineBatches batches = null;
+        for (long count = 1; lines.advance(); count++) {
+            if (count == ColumnRows.SINGLE_ROWS_FIRST && sink instanceof ColumnSink columns) {
+                batches = new LineBatches(lines, columns);
+            }
+            if (!sink.accept(lines.line()) || (batches != null && !batches.offer())) {
                 return false;
             }
         }

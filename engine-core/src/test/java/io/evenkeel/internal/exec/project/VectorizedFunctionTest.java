@@ -64,6 +64,8 @@ final class VectorizedFunctionTest {
         String label = "none";
         long units;
         boolean isPaid;
+        char grade;
+        float weight;
         BigDecimal amount;
 
         Total plus(long more) {
@@ -83,7 +85,7 @@ final class VectorizedFunctionTest {
 
         @Override
         public String toString() {
-            return Arrays.asList(label, units, isPaid, amount).toString();
+            return Arrays.asList(label, units, isPaid, grade, weight, amount).toString();
         }
     }
 
@@ -288,6 +290,8 @@ final class VectorizedFunctionTest {
                 text -> Integer.parseInt(text),
                 text -> Long.parseLong(text),
                 text -> text.split("/")[0],
+                text -> text.split("/").length,
+                text -> text.split("/", 2).length + 9 * text.split("/", -1).length,
                 text -> text.split("/")[1],
                 text -> text.split("/", 2)[1],
                 text -> text.split("\\|", -1)[1]);
@@ -298,6 +302,64 @@ final class VectorizedFunctionTest {
                         .collect(Collectors.joining()))
                 .limit(1_500)
                 .toList();
+        assertVectorizedUnlessFailing(strings, functions);
+    }
+
+    @Test
+    void numbersAndTimesAreParsedAsByTheJdk() throws Exception {
+        List<String> plain = List.of(
+                "0",
+                "-0",
+                "-0.00",
+                "007.50",
+                "-12.3",
+                "0.1",
+                "2147483648",
+                "-999999999999999999",
+                "0.30000000000000004",
+                "123456789.012345");
+        List<String> others = List.of(
+                "",
+                "-",
+                "+1",
+                "1.",
+                ".5",
+                "1.2.3",
+                "1e3",
+                " 1",
+                "1,000",
+                "٣",
+                "9223372036854775808",
+                "2024-02-29",
+                "2023-02-29",
+                "0000-01-01",
+                "+12024-01-01",
+                "2024-13-01",
+                "1969-12-31T23:59:59.5Z",
+                "2024-01-01T00:00:00.123456789Z",
+                "2024-01-01T00:00:00.1234567891Z",
+                "2024-01-01T10:20:30Z",
+                "2024-01-01T24:00:00Z",
+                "2016-12-31T23:59:60Z",
+                "2024-01-01T10:60:00Z",
+                "2024-02-30T10:20:30Z",
+                "2024-01-01T10:20:30.Z",
+                "2024-01-01T10:20:30.25+01:00",
+                "2024-01-01 10:20:30Z");
+
+        assertVectorizedUnlessFailing(
+                Stream.concat(plain.stream(), others.stream()).toList(),
+                List.of(Integer::valueOf, Long::parseLong, Double::parseDouble, LocalDate::parse, Instant::parse));
+        assertThat(isVectorized(plain, text -> new BigDecimal(text))).isTrue();
+        for (String other : others) {
+            assertThat(isVectorized(List.of(other), text -> new BigDecimal(text)))
+                    .as(other)
+                    .isFalse();
+        }
+    }
+
+    private static void assertVectorizedUnlessFailing(
+            List<String> strings, List<SerializableFunction<String, ?>> functions) throws Exception {
         for (SerializableFunction<String, ?> function : functions) {
             Map<Boolean, List<String>> byFailure = strings.stream()
                     .collect(Collectors.partitioningBy(text -> catchException(() -> function.apply(text)) != null));

@@ -1,0 +1,56 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.lambda.Traversed;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Pairs each row of a batch with every element that a {@code flatMap} goes through, or once with none. Confined to the task's thread. */
+public abstract sealed class ElementPairs permits ListPairs, SplitPairs {
+    /** The position of the row of each of the last pairs. */
+    final int[] parents = new int[Batch.MAX_ROWS];
+
+    int size;
+
+    ElementPairs() {}
+
+    /** Chooses the first list that a function reads of rows like these, or else expects it to split a string. */
+    public static Optional<ElementPairs> of(ColumnRows rows, SerializableFunction<?, ?> function) {
+        Class<?>[] types = rows.records().form().types();
+        BitSet read = Objects.requireNonNullElseGet(
+                rows.reads().components(function), rows.records().form()::columns);
+        OptionalInt list =
+                read.stream().filter(column -> types[column] == List.class).findFirst();
+        if (list.isPresent()) {
+            return Optional.of(new ListPairs(list.getAsInt()));
+        }
+        return read.stream().anyMatch(column -> types[column] == String.class)
+                ? Optional.of(new SplitPairs(rows, function))
+                : Optional.empty();
+    }
+
+    /** Starts on the rows at some positions of a batch. Returns false if the function has to be called for them. */
+    public abstract boolean open(ColumnRows rows, int[] positions, int count);
+
+    /** Returns whether it will open no later batch either. */
+    public boolean hasGivenUp() {
+        return false;
+    }
+
+    /** Pairs as many of the rows at {@code positions[from..to)} as it can and as fit into a batch. Returns the index after the last. */
+    public abstract int pair(int[] positions, int from, int to);
+
+    abstract Traversed traversed();
+
+    /** Returns the form of the open batch's elements. */
+    abstract RowForm elementForm();
+
+    /** Fills a vector with a column of the elements of the last pairs. */
+    abstract void load(int column, Vector into);
+}

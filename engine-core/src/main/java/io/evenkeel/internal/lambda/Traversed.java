@@ -1,0 +1,18 @@
+package io.evenkeel.internal.lambda;
+
+/**
+ * What the function of a {@code flatMap} is expected to go through. The input of its {@link Trace} is a pair of its argument and
+ * one element. The result is a pair of 1 and the function's result for that element, or of 0 if there is none. Immutable.
+ */
+public sealed interface Traversed {
+    /** A list in the argument. */
+    record ListPart(InputShape list) implements Traversed {}
+
+    /** The array of {@link String#split}, which takes two traces. */
+    enum Split implements Traversed {
+        /** It reads no element. Its result is instead the {@linkplain Value.Expression#SPLIT split}, or null if the path has none. */
+        STRING,
+        /** The element is null if the array is empty. What precedes the split is left to the other trace, unless the result needs it. */
+        ELEMENTS
+    }
+}
