@@ -392,7 +392,7 @@ final class ColumnarOperatorsTest {
     }
 
     @Test
-    void aShortLastBatchOfAScanStaysInColumns() {
+    void aShortLastBatchOfAScanOrCacheStaysInColumns() {
         List<Visit> some = ALL.subList(0, 1_030);
         String input = directory.resolve("some").toString();
         ParquetFiles.write(session.of(some).coalesce(1), input).saveRecords(Visit.class);
@@ -400,6 +400,12 @@ final class ColumnarOperatorsTest {
 
         assertThat(ParquetFiles.read(session, input).records(Visit.class).summarize(Aggregators.sumLong(Visit::id)))
                 .contains(some.stream().mapToLong(Visit::id).sum());
+        assertThat(ROW_WISE.sum()).isZero();
+
+        Dataset<Visit> cached = session.of(ALL.subList(0, 4_100)).coalesce(1).cache();
+        assertThat(cached.count()).isEqualTo(4_100);
+        ROW_WISE.reset();
+        assertThat(cached.summarize(Aggregators.sumLong(Visit::id))).contains(4_099L * 4_100 / 2);
         assertThat(ROW_WISE.sum()).isZero();
     }
 }

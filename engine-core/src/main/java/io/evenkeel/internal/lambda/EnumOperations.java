@@ -67,7 +67,7 @@ final class EnumOperations {
         }
         Value one = left.type() == right.type() && left.type().isEnum() ? ordinal(left) : null;
         Value other = one == null ? null : ordinal(right);
-        return one == null || other == null ? path.holds(new Decision.Other()) : path.areEqual(one, other);
+        return (one == null || other == null) ? path.holds(new Decision.Other()) : path.areEqual(one, other);
     }
 
     private @Nullable Value ordinal(Value value) {

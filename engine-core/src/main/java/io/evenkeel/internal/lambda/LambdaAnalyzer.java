@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableToLongFunction;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -115,6 +116,15 @@ public final class LambdaAnalyzer {
                 List.of(rows, Optional.ofNullable(list), answers),
                 cause -> Trace.UNKNOWN,
                 () -> ExecutionPath.trace(rows, list, answers, onPath));
+    }
+
+    /** Traces a function of two arguments, as a function of the pairs of these. */
+    @SuppressWarnings("unchecked") // the function is only analysed
+    public static Trace traceOnPairs(
+            SerializableBiFunction<?, ?, ?> function, InputShape pairs, List<Boolean> answers) {
+        var untyped = (SerializableBiFunction<Object, Object, Object>) function;
+        return trace(
+                (Pair<Object, Object> pair) -> untyped.apply(pair.key(), pair.value()), pairs, List.copyOf(answers));
     }
 
     private static List<Class<?>> interfacesOf(Object function) {

@@ -158,9 +158,10 @@ final class ListTraversal {
     }
 
     private boolean isUnchanged(Value first, Value current) {
-        return first == INDEX && state == State.IN_LOOP
-                ? current == NEXT_INDEX
-                : first == Special.UNSET || first.equals(current);
+        if (first == INDEX && state == State.IN_LOOP) {
+            return current == NEXT_INDEX;
+        }
+        return first == Special.UNSET || first.equals(current);
     }
 
     /** Returns the length of an array if an instruction asks for it to start a for-each loop; otherwise null. */
@@ -248,7 +249,7 @@ final class ListTraversal {
         if (!ClassFiles.isJdk(method.getDeclaringClass())) {
             return null;
         } else if (Modifier.isStatic(method.getModifiers())) {
-            return ofFactory(calls, method, arguments);
+            return ofFactory(method, arguments);
         }
         Value receiver = arguments.get(0);
         Value last = arguments.get(arguments.size() - 1);
@@ -269,14 +270,14 @@ final class ListTraversal {
         return null;
     }
 
-    private @Nullable Value ofFactory(Calls calls, Method method, List<Value> arguments) {
+    private @Nullable Value ofFactory(Method method, List<Value> arguments) {
         boolean takesArray = List.of(method.getParameterTypes()).equals(List.of(Object[].class));
         return switch (method.getDeclaringClass().getSimpleName() + '.' + method.getName()) {
             case "Collectors.toList" -> TO_LIST;
             case "Collections.emptyList" -> new Value.Captured(List.of());
             case "Arrays.asList", "List.of" -> takesArray && chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;
             case "Arrays.stream", "Stream.of" ->
-                takesArray && chooseSplit(arguments.get(0)) ? ofList(calls, "stream", SPLIT_LIST, SPLIT_LIST) : null;
+                takesArray && chooseSplit(arguments.get(0)) ? streamOf(SPLIT_LIST) : null;
             default -> null;
         };
     }
@@ -287,8 +288,7 @@ final class ListTraversal {
             source = receiver;
             return ITERATOR;
         } else if (name.equals("stream")) {
-            element = first(receiver);
-            return newStream();
+            return streamOf(receiver);
         } else if (name.equals("forEach") && argument instanceof Value.Closure) {
             element = first(receiver);
             state = State.IN_CALLBACK;
@@ -325,6 +325,11 @@ final class ListTraversal {
             return new Value.Constant(hasNext() ? 1 : 0, boolean.class);
         }
         return name.equals("next") ? next() : null;
+    }
+
+    private Value streamOf(Value elements) {
+        element = first(elements);
+        return newStream();
     }
 
     private Value newStream() {

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.function.SerializableBiFunction;
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.RowForm;
@@ -11,7 +9,6 @@ import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Vector;
-import io.evenkeel.record.Pair;
 import java.util.List;
 
 /** Runs a reduce function that is proven to be {@code BigDecimal::add} on the words of its values and states. Stateless. */
@@ -21,15 +18,13 @@ final class DecimalAdditions {
     private DecimalAdditions() {}
 
     /** Returns whether a state starts as the first decimal, and the combiner does nothing but add the others. */
-    @SuppressWarnings("unchecked") // the function is only analysed
     static boolean canReplace(Combiner<?, ?> combiner) {
         if (!(combiner instanceof ObjectCombiner<?, ?> functions && functions.create() instanceof SameValue)) {
             return false;
         }
-        var add = (SerializableBiFunction<Object, Object, Object>) functions.add();
-        SerializableFunction<Pair<Object, Object>, Object> ofPair = pair -> add.apply(pair.key(), pair.value());
+
         RowForm decimal = RowForm.Logical.of(GroupedDecimals.DECIMAL, () -> 0);
-        Trace trace = LambdaAnalyzer.trace(ofPair, RowForm.Struct.pair(decimal, decimal), List.of());
+        Trace trace = LambdaAnalyzer.traceOnPairs(functions.add(), RowForm.Struct.pair(decimal, decimal), List.of());
         return trace.tests().isEmpty()
                 && trace.roots().size() == 1
                 && trace.result() instanceof Value.Expression sum

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.function.SerializableBiFunction;
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision;
@@ -12,7 +10,6 @@ import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
-import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -71,14 +68,6 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
         return Optional.of(new SelectionTable(selection.rows(), fields, replaces));
     }
 
-    private record OfPair(SerializableBiFunction<Object, Object, Object> function)
-            implements SerializableFunction<Pair<Object, Object>, Object> {
-        @Override
-        public Object apply(Pair<Object, Object> rows) throws Exception {
-            return function.apply(rows.key(), rows.value());
-        }
-    }
-
     /** Any two rows whose fields compare in one way. */
     private static final class Arguments {
         private final Selection.Proven selection;
@@ -121,7 +110,7 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
         }
 
         private Trace trace(List<Boolean> answers) {
-            return LambdaAnalyzer.trace(new OfPair(selection.function()), both, List.copyOf(answers));
+            return LambdaAnalyzer.traceOnPairs(selection.function(), both, answers);
         }
 
         private Optional<Boolean> answer(Decision.Test test) {

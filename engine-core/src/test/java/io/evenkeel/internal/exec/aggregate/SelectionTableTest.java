@@ -95,6 +95,7 @@ final class SelectionTableTest {
     }
 
     @Test
+    @SuppressWarnings("BigDecimalEquals") // it also compares the scales
     void aFunctionThatDependsOnMoreThanSignsIsCalled() {
         List<SerializableBiFunction<Version, Version, Version>> functions = List.of(
                 (a, b) -> a.id() - b.id() < 0 ? a : b,

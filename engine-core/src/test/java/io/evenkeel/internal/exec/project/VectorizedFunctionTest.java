@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchException;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.spill.TestBatches;
@@ -306,6 +308,33 @@ final class VectorizedFunctionTest {
     }
 
     @Test
+    void aKernelGivesUpIfItKeepsCallingItsMethodButNotAtOneLongString() throws Exception {
+        List<String> strings = IntStream.range(0, 4_000)
+                .mapToObj(row -> " ".repeat(row == 5 ? 9_000 : 1) + row)
+                .toList();
+
+        assertThat(isVectorized(strings, String::trim)).isTrue();
+
+        ColumnRows others = columns(strings.stream().map(text -> text + "é").toList());
+        VectorizedFunction length = VectorizedFunction.of(
+                others.records().form(), text -> ((String) text).length(), new RowForm.Column(0, int.class), 0);
+        int[] all = IntStream.range(0, others.size()).toArray();
+        assertThat(Stream.generate(() -> length.compute(others.columns(), all.length, all, all.length) != null)
+                        .limit(3))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void aConstantFunctionDoesNotReadItsString() {
+        ComponentReads reads = columns(List.of("word")).reads();
+        List<SerializableFunction<String, Long>> functions = List.of(word -> 1L, word -> word == null ? 0L : 1L);
+
+        assertThat(functions)
+                .map(function -> reads.components(function).cardinality())
+                .containsExactly(0, 1);
+    }
+
+    @Test
     void numbersAndTimesAreParsedAsByTheJdk() throws Exception {
         List<String> plain = List.of(
                 "0",
@@ -581,5 +610,10 @@ final class VectorizedFunctionTest {
         List<Object> passed = new ArrayList<>();
         rows.push(passed::add);
         assertThat(passed).isNotEmpty().isEqualTo(expected);
+        assertThat(ColumnWork.withoutKeys(rows, RowWork.ofSteps(rows.steps()))
+                        .orElseThrow()
+                        .takes(rows))
+                .as("needs no new plan for the next batch")
+                .isTrue();
     }
 }
