@@ -7,6 +7,7 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
@@ -36,6 +37,9 @@ public final class GroupTable {
 
     /** The states are renewed after each flush, which must not analyse their functions again. */
     private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
+
+    /** Copies the values of a reduce function that pass through; null until the first do. */
+    private @Nullable GroupedSelection firstValues;
 
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
@@ -229,7 +233,7 @@ public final class GroupTable {
 
     /** Writes each row with the state that it would have as the only row of its key. The table does not change. */
     void passThrough(Batch rowKeys, RowValues values, HashAggregation.Output output) throws Exception {
-        Batch copied = states.singletons(values);
+        Batch copied = singletons(values);
         if (copied != null) {
             output.write(Batch.pairs(rowKeys, copied));
             return;
@@ -245,6 +249,18 @@ public final class GroupTable {
             to = from + encoded.size();
             output.write(Batch.pairs(rowKeys.slice(from, to), encoded));
         }
+    }
+
+    /** Returns the states of single rows if they are copies of their columns, as for any reduce function; otherwise null. */
+    @Nullable
+    Batch singletons(RowValues values) {
+        if (!(combiner instanceof ObjectCombiner<?, ?> own && own.create() instanceof SameValue)) {
+            return null;
+        }
+        firstValues = firstValues != null
+                ? firstValues
+                : new GroupedSelection(new SelectionInput(new Selection.First()), codecs);
+        return firstValues.singletons(values);
     }
 
     /**

@@ -87,15 +87,6 @@ abstract class GroupedAccumulator<V, C> {
         return false;
     }
 
-    /**
-     * Returns the states that the rows would have as the only ones of their groups, if these are copies of their columns;
-     * otherwise null. The batch is valid as long as the rows.
-     */
-    @Nullable
-    Batch singletons(RowValues rows) {
-        return null;
-    }
-
     /** Returns a new batch of the stored rows of consecutive groups: {@code count} of them, or fewer if they are large. */
     Batch storedRows(int first, int count) {
         throw new IllegalStateException("the states are not stored as rows");

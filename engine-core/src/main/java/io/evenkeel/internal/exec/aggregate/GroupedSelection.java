@@ -233,11 +233,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return input + 1;
     }
 
-    @Override
+    /** Returns a copy of the values that is valid as long as the rows; null if they are not columns. */
     @Nullable
     Batch singletons(RowValues rows) {
         LateValues late = rows.late(0);
-        if (extreme != null || late == null || late.copied() == null) {
+        if (late == null || late.copied() == null) {
             return null;
         }
         flush();

@@ -5,6 +5,16 @@ import static io.evenkeel.internal.exec.aggregate.AggregationScene.expected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -12,9 +22,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +77,25 @@ class AggregationInputTest {
                         .isEqualTo(expected);
             }
         });
+    }
+
+    @Test
+    void valuesOfAReduceFunctionPassThroughInTheirColumns() {
+        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+        IntStream.range(0, 9).forEach(row -> builder.add(total(row)));
+        ColumnRows totals = new BatchView(builder.rowType()).of(builder.build());
+        RowForm form = totals.records().form();
+        RowValues values = new RowValues(RowWork.ofSteps(List.of()), 9);
+        values.takeAll(3, 2);
+        values.leave(
+                Map.of(0, new LateValues(form, totals.records().assembler(), SameValue.function(), null, form)),
+                totals.columns());
+
+        Batch states = Objects.requireNonNull(new GroupTable(PLUS, TestBatches.CODECS).singletons(values));
+
+        assertThat(IntStream.range(0, states.size()).mapToObj(states::value)).containsExactly(total(3), total(4));
+        assertThat(new GroupTable(AggregationScene.COLLECTING, TestBatches.CODECS).singletons(values))
+                .isNull();
     }
 
     @Test
