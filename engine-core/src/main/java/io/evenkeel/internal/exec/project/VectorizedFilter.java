@@ -95,10 +95,9 @@ final class VectorizedFilter implements Prefilter.Marker {
         return isNull.value() instanceof RowForm.Column ids && ids.type() == String.class ? ids.number() : -1;
     }
 
-    /** Returns whether this is the best marker: it matches strings, or it decides every row at which the filter does not fail. */
+    /** Returns whether this is the best marker, as it decides every row at which the filter does not fail. */
     boolean isPreferred() {
-        return decision.tests().anyMatch(Matches.class::isInstance)
-                || ((isUseful() || testsOnlyForNull()) && isComplete(decision));
+        return (isUseful() || testsOnlyForNull()) && isComplete(decision);
     }
 
     private boolean testsOnlyForNull() {
@@ -107,8 +106,12 @@ final class VectorizedFilter implements Prefilter.Marker {
                 && decision.tests().count() <= MAX_TESTS;
     }
 
-    /** Returns whether it evaluates a comparison. */
+    /** Returns whether it matches strings or evaluates a comparison. */
     boolean isUseful() {
+        return decision.tests().anyMatch(Matches.class::isInstance) || compares();
+    }
+
+    private boolean compares() {
         return kernels.keySet().stream().anyMatch(test -> test instanceof Compared || test instanceof Related)
                 && decision.tests().count() <= MAX_TESTS;
     }

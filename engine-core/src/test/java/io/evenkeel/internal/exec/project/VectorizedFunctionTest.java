@@ -593,7 +593,9 @@ final class VectorizedFunctionTest {
     void aFilterOnAnExpressionBecomesASelectionOfTheRowsThatEarlierOnesLeave() throws Exception {
         List<Sale> sales = sales(4);
         ColumnRows rows = columns(sales);
-        SerializablePredicate<Object> first = row -> ((Sale) row).discount() != null;
+        SerializablePredicate<Object> first = row -> ((Sale) row).discount() != null
+                && ((Sale) row).code().contains("1")
+                && !((Sale) row).day().isLeapYear();
         SerializablePredicate<Object> second =
                 row -> ((Sale) row).price().multiply(((Sale) row).discount()).compareTo(RATE) > 0;
         List<Object> expected = new ArrayList<>();
