@@ -18,15 +18,12 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the filters, the key function and the combiner's inputs on columnar rows, and returns the keys as a batch.
  * Confined to the task's thread.
  *
- * <p>A key that consists of columns, computed numbers or vectorised expressions is gathered without objects. Any other key function is pure
+ * <p>A key that consists of columns or computed numbers is gathered without objects. Any other key function is pure
  * here, so it is called once per distinct combination of the columns that it reads, as long as there are few of those.
  */
 final class ColumnKeys {
 
     private static final int MAX_MEMOIZED_KEYS = 1 << 16;
-
-    /** The limit for the new keys of one range of rows. */
-    private static final long MAX_KEY_BYTES = 2L * Batch.MAX_BYTES;
 
     private final RowWork described;
 
@@ -41,7 +38,6 @@ final class ColumnKeys {
     private @Nullable ColumnWork work;
     private @Nullable RowProjection part;
     private boolean memoizes = true;
-    private boolean callsKeyFunction;
     private boolean hasHugeKeys;
 
     /** Grows while more than a quarter of the rows miss the memo, as when each batch has a dictionary of its own. */
@@ -94,7 +90,7 @@ final class ColumnKeys {
         part = RowProjection.of(rows, described.key())
                 .or(() -> RowProjection.ofMappedKeys(rows, described.key()))
                 .orElse(null);
-        work = part != null && !callsKeyFunction
+        work = part != null && !part.makesObjects()
                 ? null
                 : ColumnWork.of(rows, all, memoizes).orElse(null);
         if (work != null && work.numbersKeys()) {
@@ -118,9 +114,6 @@ final class ColumnKeys {
             memo = null;
             memoizes = false;
             plan(rows);
-        } else if (!callsKeyFunction && part != null && part.makesObjects()) {
-            callsKeyFunction = true;
-            plan(rows);
         }
         Objects.requireNonNull(work).run(rows, start, count, values);
         if (values.size() == 0) {
@@ -135,7 +128,7 @@ final class ColumnKeys {
         }
     }
 
-    private @Nullable Batch gather(ColumnRows rows, RowValues values) throws Exception {
+    private Batch gather(ColumnRows rows, RowValues values) throws Exception {
         if (!builder.hasRowType()) {
             builder.widen(key(rows, values));
         }
@@ -145,10 +138,6 @@ final class ColumnKeys {
         }
         for (; position < values.size(); position++) {
             builder.add(key(rows, values));
-            if (builder.bytes() > MAX_KEY_BYTES) {
-                hasHugeKeys = true;
-                return null;
-            }
         }
         return builder.build();
     }
@@ -188,7 +177,7 @@ final class ColumnKeys {
                 Object key = values.key(position);
                 memoize(memo, key);
                 memoizedBytes += scratch.position();
-                if (memoizedBytes > MAX_KEY_BYTES) {
+                if (memoizedBytes > 2L * Batch.MAX_BYTES) {
                     hasHugeKeys = true;
                     memo = null;
                     return null;

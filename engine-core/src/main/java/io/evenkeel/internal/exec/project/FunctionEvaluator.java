@@ -54,11 +54,6 @@ final class FunctionEvaluator {
         return all;
     }
 
-    /** Returns whether no other way is left. */
-    boolean needsCalls() {
-        return shortcuts.isEmpty();
-    }
-
     private void giveUp() {
         ColumnFunction failed = shortcuts.remove();
         if (failed instanceof MemoizedColumns memo && shortcuts.peek() instanceof VectorizedFunction next) {

@@ -78,9 +78,9 @@ public final class RowProjection {
         return computed == null ? form : null;
     }
 
-    /** Returns whether it has turned out to compute an object such as a string by a call for each row. */
+    /** Returns whether it computes an object such as a string for each row. */
     public boolean makesObjects() {
-        return computed != null && !computed.areNumbers() && evaluator != null && evaluator.needsCalls();
+        return computed != null && !computed.areNumbers();
     }
 
     /** Returns the function's result for the row at a position. */
