@@ -15,6 +15,9 @@ public final class WideDecimals {
     private static final long[] POWERS =
             LongStream.iterate(1, power -> 10 * power).limit(MAX_DIGITS + 1).toArray();
 
+    /** The largest unscaled value of a decimal in a column. */
+    public static final long MAX_UNSCALED = POWERS[MAX_DIGITS] - 1;
+
     /** The inverses of the powers of 5 modulo 2^64. */
     private static final long[] INVERSES = LongStream.iterate(1, inverse -> inverse * 0xCCCC_CCCC_CCCC_CCCDL)
             .limit(MAX_DIGITS + 1)

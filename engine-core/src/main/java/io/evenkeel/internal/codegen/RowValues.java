@@ -152,7 +152,7 @@ public final class RowValues {
         return late.get(input);
     }
 
-    /** Returns whether any input was. */
+    /** Returns whether any input is {@link #late}. */
     public boolean hasLate() {
         return !late.isEmpty();
     }

@@ -174,7 +174,7 @@ final class ExpressionBuilder {
         return expression(nameOf(method), method, arguments, method.getReturnType());
     }
 
-    private static String nameOf(Method method) {
+    static String nameOf(Method method) {
         return method.getDeclaringClass().getSimpleName() + '.' + method.getName();
     }
 

@@ -28,12 +28,12 @@ import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
- * Models a traced function that goes once through a list of its row or the parts of a string, and returns a list with at most one result for each
- * element, as SQL's {@code UNNEST} does. It understands a stream with {@code map} and {@code filter}, {@code forEach}, and a
- * for-each loop that adds to an {@code ArrayList}. Confined to one thread.
+ * Models a traced function that goes once through a list of its row or the parts of a string, and returns a list with
+ * at most one result for each element, as SQL's {@code UNNEST} does. It understands a stream with {@code map} and
+ * {@code filter}, {@code forEach}, and a for-each loop that adds to an {@code ArrayList}. Confined to one thread.
  *
- * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave all
- * variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
+ * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave
+ * all variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
  */
 @SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and the numbers of a loop
 final class ListTraversal {
@@ -272,7 +272,7 @@ final class ListTraversal {
 
     private @Nullable Value ofFactory(Method method, List<Value> arguments) {
         boolean takesArray = List.of(method.getParameterTypes()).equals(List.of(Object[].class));
-        return switch (method.getDeclaringClass().getSimpleName() + '.' + method.getName()) {
+        return switch (ExpressionBuilder.nameOf(method)) {
             case "Collectors.toList" -> TO_LIST;
             case "Collections.emptyList" -> new Value.Captured(List.of());
             case "Arrays.asList", "List.of" -> takesArray && chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;

@@ -34,9 +34,7 @@ public final class ByteSearch {
         int count = 0;
         int at = from;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            long zeroWhereFound = Words.get(bytes, at) ^ values;
-            long others = ((zeroWhereFound & ~HIGH_BITS) + ~HIGH_BITS) | zeroWhereFound;
-            count += Long.bitCount(~others & HIGH_BITS);
+            count += Long.bitCount(Words.zeros(Words.get(bytes, at) ^ values));
         }
         for (; at < end; at++) {
             count += bytes[at] == value ? 1 : 0;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.WideDecimals;
+import static io.evenkeel.internal.codec.WideDecimals.MAX_UNSCALED;
+
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -13,7 +13,6 @@ import java.util.List;
 
 /** Runs a reduce function that is proven to be {@code BigDecimal::add} on the words of its values and states. Stateless. */
 final class DecimalAdditions {
-    private static final long MAX_UNSCALED = WideDecimals.powerOfTen(LogicalType.MAX_DECIMAL_DIGITS) - 1;
 
     private DecimalAdditions() {}
 

@@ -142,7 +142,7 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
                     : Optional.empty();
         }
 
-        /** The class that has created a lambda must be. */
+        /** Only the class that created the lambda is known to be initialized. */
         private boolean isInitialized(Class<?> type) {
             return SerializedLambdas.of(selection.function())
                     .filter(lambda ->

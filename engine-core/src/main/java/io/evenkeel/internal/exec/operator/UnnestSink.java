@@ -17,9 +17,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a {@code flatMap}. If its function only maps and filters the elements of a list that a scan has read into child
- * vectors, or the parts of a string, the results are passed on in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink
- * takes the results one at a time. Confined to the task's thread.
+ * The input of a {@code flatMap}. If its function only maps and filters the elements of a list that a scan has read
+ * into child vectors, or the parts of a string, the results are passed on in batches: see {@link UnnestedRows}. It goes
+ * on row by row once that fails, or the next sink takes the results one at a time. Confined to the task's thread.
  */
 final class UnnestSink implements ColumnSink {
     /** A slow task can be split after this many input rows. */
@@ -91,7 +91,7 @@ final class UnnestSink implements ColumnSink {
         }
         RowFilter steps = filter;
         ElementPairs elements = source;
-        if (isOff || steps == null || elements == null || rows.size() > positions.length) {
+        if (isOff || steps == null || elements == null || rows.size() > positions.length || !elements.mayOpen(rows)) {
             return calling.acceptAll(rows);
         }
         int count = steps.find(rows, 0, rows.size(), positions);

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
+import static io.evenkeel.internal.codec.WideDecimals.MAX_UNSCALED;
+
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.RowForm;
@@ -19,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecimalKernels {
     private static final int MAX_SCALE = 64;
-
-    private static final long MAX_UNSCALED = WideDecimals.powerOfTen(LogicalType.MAX_DECIMAL_DIGITS) - 1;
 
     /** Up to here an integer is an exact double, so one division rounds it correctly. */
     private static final long MAX_EXACT_DOUBLE = (1L << 52) - 1;

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Pairs each row of a batch with every element that a {@code flatMap} goes through, or once with none. Confined to the task's thread. */
+/**
+ * Pairs each row of a batch with every element that a {@code flatMap} goes through, or once with none. Confined to the
+ * task's thread.
+ */
 public abstract sealed class ElementPairs permits ListPairs, SplitPairs {
     /** The position of the row of each of the last pairs. */
     final int[] parents = new int[Batch.MAX_ROWS];
@@ -33,6 +36,11 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs {
         return read.stream().anyMatch(column -> types[column] == String.class)
                 ? Optional.of(new SplitPairs(rows, function))
                 : Optional.empty();
+    }
+
+    /** Returns false if {@link #open} would, whichever rows of the batch pass its filters. */
+    public boolean mayOpen(ColumnRows rows) {
+        return true;
     }
 
     /** Starts on the rows at some positions of a batch. Returns false if the function has to be called for them. */

@@ -22,6 +22,11 @@ final class ListPairs extends ElementPairs {
     }
 
     @Override
+    public boolean mayOpen(ColumnRows rows) {
+        return rows.columns()[list].dictionary().listElements() instanceof ListElements;
+    }
+
+    @Override
     public boolean open(ColumnRows rows, int[] positions, int count) {
         ids = rows.columns()[list];
         elements = ids.dictionary().listElements() instanceof ListElements vectors ? vectors.rows() : null;

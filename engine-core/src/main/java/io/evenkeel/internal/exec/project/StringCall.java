@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Applies one of the {@link StringKernels} or {@link ParseKernels}, and calls the method for the strings that it cannot take. Confined to the task's thread. */
+/**
+ * Applies one of the {@link StringKernels} or {@link ParseKernels}, and calls the method for the strings that it cannot
+ * take. Confined to the task's thread.
+ */
 final class StringCall implements ColumnFunction {
     /** The strings of a scan's batch fit, although it ends only after they have reached its limit. */
     private static final int MAX_BYTES = 2 * Batch.MAX_BYTES;

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import static io.evenkeel.internal.exec.aggregate.AggregationScene.byKey;
 import static io.evenkeel.internal.exec.aggregate.AggregationScene.expected;
+import static io.evenkeel.internal.exec.project.TestColumns.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,12 +10,10 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -81,9 +80,8 @@ class AggregationInputTest {
 
     @Test
     void valuesOfAReduceFunctionPassThroughInTheirColumns() {
-        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
-        IntStream.range(0, 9).forEach(row -> builder.add(total(row)));
-        ColumnRows totals = new BatchView(builder.rowType()).of(builder.build());
+        ColumnRows totals =
+                columns(IntStream.range(0, 9).mapToObj(row -> total(row)).toList());
         RowForm form = totals.records().form();
         RowValues values = new RowValues(RowWork.ofSteps(List.of()), 9);
         values.takeAll(3, 2);

@@ -1,14 +1,12 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import static io.evenkeel.internal.exec.project.TestColumns.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
-import io.evenkeel.internal.spill.TestBatches;
-import io.evenkeel.internal.vector.BatchBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -44,9 +42,8 @@ final class DecimalAdditionsTest {
     @Test
     void rowsAreAddedUpToTheFirstThatNeedsTheFunction() {
         for (String last : List.of("0.5", "9999999999999999.99")) {
-            BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
-            Stream.of("1.50", "7", "-0.25", last).map(BigDecimal::new).forEach(builder::add);
-            ColumnRows decimals = new BatchView(builder.rowType()).of(builder.build());
+            ColumnRows decimals = columns(
+                    Stream.of("1.50", "7", "-0.25", last).map(BigDecimal::new).toList());
             RowValues rows = new RowValues(RowWork.ofSteps(List.of()), 4);
             rows.takeAll(0, 4);
             rows.leave(Map.of(), decimals.columns());

@@ -2,14 +2,13 @@ package io.evenkeel.internal.exec.aggregate;
 
 import static io.evenkeel.internal.exec.aggregate.AggregationScene.byKey;
 import static io.evenkeel.internal.exec.aggregate.AggregationScene.expected;
+import static io.evenkeel.internal.exec.project.TestColumns.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.spill.TestBatches;
-import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -86,9 +85,7 @@ final class SelectionTableTest {
 
     @Test
     void theComparedFieldsAreReadAsWords() {
-        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
-        builder.add(version(0, new Random(1)));
-        ColumnRows rows = new BatchView(builder.rowType()).of(builder.build());
+        ColumnRows rows = columns(List.of(version(0, new Random(1))));
 
         assertThat(COMPARING)
                 .allMatch(function -> analyze(function).newComparedFields().load(rows, new int[] {0}, 1));

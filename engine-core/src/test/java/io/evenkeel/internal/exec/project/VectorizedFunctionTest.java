@@ -1,19 +1,13 @@
 package io.evenkeel.internal.exec.project;
 
+import static io.evenkeel.internal.exec.project.TestColumns.columns;
+import static io.evenkeel.internal.exec.project.TestColumns.isVectorized;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchException;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.ComputedColumns;
-import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.plan.Projections;
-import io.evenkeel.internal.spill.TestBatches;
-import io.evenkeel.internal.vector.BatchBuilder;
-import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
@@ -37,19 +31,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A function that is evaluated on vectors returns what calling it does, or gives up. */
 @SuppressWarnings("NullAway") // components may be null
@@ -140,44 +130,6 @@ final class VectorizedFunctionTest {
                         version(random),
                         random.nextBoolean() ? null : version(random)))
                 .toList();
-    }
-
-    private static ColumnRows columns(List<?> rows) {
-        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
-        rows.forEach(builder::add);
-        return new BatchView(builder.rowType()).of(builder.build());
-    }
-
-    /** Compares the results for several selections of the rows, and returns whether all were vectorised. */
-    private static <T> boolean isVectorized(List<T> input, SerializableFunction<T, ?> typed) throws Exception {
-        return isVectorized(input, columns(input), typed);
-    }
-
-    private static <T> boolean isVectorized(List<T> input, ColumnRows rows, SerializableFunction<T, ?> typed)
-            throws Exception {
-        SerializableFunction<Object, Object> function = Projections.untyped(typed);
-        ComputedColumns computed =
-                rows.records().computed(function, rows.columns().length).orElseThrow();
-        VectorizedFunction vectorized = VectorizedFunction.of(
-                rows.records().form(), function, computed.rows().form(), computed.firstColumn());
-        for (IntPredicate selection : List.<IntPredicate>of(
-                row -> row < 700, row -> row % 3 == 1, row -> false, row -> row == 5, row -> true)) {
-            int[] positions = IntStream.range(0, rows.size()).filter(selection).toArray();
-            Vector[] added = vectorized.compute(rows.columns(), rows.size(), positions, positions.length);
-            if (added == null) {
-                return false;
-            }
-            Vector[] all = Stream.of(rows.columns(), added).flatMap(Stream::of).toArray(Vector[]::new);
-            List<Object> expected = new ArrayList<>();
-            for (int row : positions) {
-                expected.add(typed.apply(input.get(row)));
-            }
-            assertThat(IntStream.of(positions)
-                            .mapToObj(row -> computed.rows().row(all, row))
-                            .toList())
-                    .isEqualTo(expected);
-        }
-        return true;
     }
 
     private static void assertVectorized(List<SerializableFunction<Sale, ?>> functions) {
@@ -274,133 +226,6 @@ final class VectorizedFunctionTest {
                 sale -> sale.day().plusMonths(1).getMonthValue() + sale.id(),
                 sale -> sale.day().isLeapYear() ? sale.day().atStartOfDay() : null,
                 sale -> sale.code().concat("/").concat(sale.day().toString())));
-    }
-
-    @Test
-    void methodsOfStringsRunOnBytes() throws Exception {
-        List<SerializableFunction<String, ?>> functions = List.of(
-                String::length,
-                String::trim,
-                String::hashCode,
-                text -> text.charAt(1) == '/' ? 1 : text.charAt(0) - '0',
-                text -> text.substring(2),
-                text -> text.substring(1, text.indexOf('/')),
-                text -> text.indexOf("/", text.length() % 7 - 2),
-                text -> text.lastIndexOf('/'),
-                text -> text.toUpperCase(Locale.ROOT),
-                text -> text.toLowerCase(Locale.US),
-                text -> Integer.parseInt(text),
-                text -> Long.parseLong(text),
-                text -> text.split("/")[0],
-                text -> text.split("/").length,
-                text -> text.split("/", 2).length + 9 * text.split("/", -1).length,
-                text -> text.split("/")[1],
-                text -> text.split("/", 2)[1],
-                text -> text.split("\\|", -1)[1]);
-        List<String> pieces = List.of("/", "/", "|", " ", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
-        Random random = new Random(1);
-        List<String> strings = Stream.generate(() -> random.ints(random.nextInt(6), 0, pieces.size())
-                        .mapToObj(pieces::get)
-                        .collect(Collectors.joining()))
-                .limit(1_500)
-                .toList();
-        assertVectorizedUnlessFailing(strings, functions);
-    }
-
-    @Test
-    void aKernelGivesUpIfItKeepsCallingItsMethodButNotAtOneLongString() throws Exception {
-        List<String> strings = IntStream.range(0, 4_000)
-                .mapToObj(row -> " ".repeat(row == 5 ? 9_000 : 1) + row)
-                .toList();
-
-        assertThat(isVectorized(strings, String::trim)).isTrue();
-
-        ColumnRows others = columns(strings.stream().map(text -> text + "é").toList());
-        VectorizedFunction length = VectorizedFunction.of(
-                others.records().form(), text -> ((String) text).length(), new RowForm.Column(0, int.class), 0);
-        int[] all = IntStream.range(0, others.size()).toArray();
-        assertThat(Stream.generate(() -> length.compute(others.columns(), all.length, all, all.length) != null)
-                        .limit(3))
-                .containsExactly(true, true, false);
-    }
-
-    @Test
-    void aConstantFunctionDoesNotReadItsString() {
-        ComponentReads reads = columns(List.of("word")).reads();
-        List<SerializableFunction<String, Long>> functions = List.of(word -> 1L, word -> word == null ? 0L : 1L);
-
-        assertThat(functions)
-                .map(function -> reads.components(function).cardinality())
-                .containsExactly(0, 1);
-    }
-
-    @Test
-    void numbersAndTimesAreParsedAsByTheJdk() throws Exception {
-        List<String> plain = List.of(
-                "0",
-                "-0",
-                "-0.00",
-                "007.50",
-                "-12.3",
-                "0.1",
-                "2147483648",
-                "-999999999999999999",
-                "0.30000000000000004",
-                "123456789.012345");
-        List<String> others = List.of(
-                "",
-                "-",
-                "+1",
-                "1.",
-                ".5",
-                "1.2.3",
-                "1e3",
-                " 1",
-                "1,000",
-                "٣",
-                "9223372036854775808",
-                "2024-02-29",
-                "2023-02-29",
-                "0000-01-01",
-                "+12024-01-01",
-                "2024-13-01",
-                "1969-12-31T23:59:59.5Z",
-                "2024-01-01T00:00:00.123456789Z",
-                "2024-01-01T00:00:00.1234567891Z",
-                "2024-01-01T10:20:30Z",
-                "2024-01-01T24:00:00Z",
-                "2016-12-31T23:59:60Z",
-                "2024-01-01T10:60:00Z",
-                "2024-02-30T10:20:30Z",
-                "2024-01-01T10:20:30.Z",
-                "2024-01-01T10:20:30.25+01:00",
-                "2024-01-01 10:20:30Z");
-
-        assertVectorizedUnlessFailing(
-                Stream.concat(plain.stream(), others.stream()).toList(),
-                List.of(Integer::valueOf, Long::parseLong, Double::parseDouble, LocalDate::parse, Instant::parse));
-        assertThat(isVectorized(plain, text -> new BigDecimal(text))).isTrue();
-        for (String other : others) {
-            assertThat(isVectorized(List.of(other), text -> new BigDecimal(text)))
-                    .as(other)
-                    .isFalse();
-        }
-    }
-
-    private static void assertVectorizedUnlessFailing(
-            List<String> strings, List<SerializableFunction<String, ?>> functions) throws Exception {
-        for (SerializableFunction<String, ?> function : functions) {
-            Map<Boolean, List<String>> byFailure = strings.stream()
-                    .collect(Collectors.partitioningBy(text -> catchException(() -> function.apply(text)) != null));
-
-            assertThat(isVectorized(byFailure.get(false), function))
-                    .as("function %d", functions.indexOf(function))
-                    .isTrue();
-            for (String failing :
-                    byFailure.get(true).stream().distinct().limit(60).toList()) {
-                assertThat(isVectorized(List.of(failing), function)).isFalse();
-            }
-        }
     }
 
     @Test
@@ -589,13 +414,20 @@ final class VectorizedFunctionTest {
         }
     }
 
-    @Test
-    void aFilterOnAnExpressionBecomesASelectionOfTheRowsThatEarlierOnesLeave() throws Exception {
+    static List<SerializablePredicate<Object>> earlierFilters() {
+        return List.of(
+                row -> ((Sale) row).discount() != null,
+                row -> ((Sale) row).discount() != null
+                        && ((Sale) row).code().contains("1")
+                        && !((Sale) row).day().isLeapYear());
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierFilters")
+    void aFilterOnAnExpressionBecomesASelectionOfTheRowsThatEarlierOnesLeave(SerializablePredicate<Object> first)
+            throws Exception {
         List<Sale> sales = sales(4);
         ColumnRows rows = columns(sales);
-        SerializablePredicate<Object> first = row -> ((Sale) row).discount() != null
-                && ((Sale) row).code().contains("1")
-                && !((Sale) row).day().isLeapYear();
         SerializablePredicate<Object> second =
                 row -> ((Sale) row).price().multiply(((Sale) row).discount()).compareTo(RATE) > 0;
         List<Object> expected = new ArrayList<>();

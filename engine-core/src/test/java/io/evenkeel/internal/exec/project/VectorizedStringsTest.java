@@ -1,0 +1,152 @@
+package io.evenkeel.internal.exec.project;
+
+import static io.evenkeel.internal.exec.project.TestColumns.columns;
+import static io.evenkeel.internal.exec.project.TestColumns.isVectorized;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.RowForm;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The kernels that take strings return what the methods of the JDK do, or give up. */
+@SuppressWarnings("NullAway") // both parts of a partition exist
+final class VectorizedStringsTest {
+    @Test
+    void methodsOfStringsRunOnBytes() throws Exception {
+        List<SerializableFunction<String, ?>> functions = List.of(
+                String::length,
+                String::trim,
+                String::hashCode,
+                text -> text.charAt(1) == '/' ? 1 : text.charAt(0) - '0',
+                text -> text.substring(2),
+                text -> text.substring(1, text.indexOf('/')),
+                text -> text.indexOf("/", text.length() % 7 - 2),
+                text -> text.lastIndexOf('/'),
+                text -> text.toUpperCase(Locale.ROOT),
+                text -> text.toLowerCase(Locale.US),
+                text -> Integer.parseInt(text),
+                text -> Long.parseLong(text),
+                text -> text.split("/")[0],
+                text -> text.split("/").length,
+                text -> text.split("/", 2).length + 9 * text.split("/", -1).length,
+                text -> text.split("/")[1],
+                text -> text.split("/", 2)[1],
+                text -> text.split("\\|", -1)[1]);
+        List<String> pieces = List.of("/", "/", "|", " ", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
+        Random random = new Random(1);
+        List<String> strings = Stream.generate(() -> random.ints(random.nextInt(6), 0, pieces.size())
+                        .mapToObj(pieces::get)
+                        .collect(Collectors.joining()))
+                .limit(1_500)
+                .toList();
+        assertVectorizedUnlessFailing(strings, functions);
+    }
+
+    @Test
+    void aKernelGivesUpIfItKeepsCallingItsMethodButNotAtOneLongString() throws Exception {
+        List<String> strings = IntStream.range(0, 4_000)
+                .mapToObj(row -> " ".repeat(row == 5 ? 9_000 : 1) + row)
+                .toList();
+
+        assertThat(isVectorized(strings, String::trim)).isTrue();
+
+        ColumnRows others = columns(strings.stream().map(text -> text + "é").toList());
+        VectorizedFunction length = VectorizedFunction.of(
+                others.records().form(), text -> ((String) text).length(), new RowForm.Column(0, int.class), 0);
+        int[] all = IntStream.range(0, others.size()).toArray();
+        assertThat(Stream.generate(() -> length.compute(others.columns(), all.length, all, all.length) != null)
+                        .limit(3))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void aConstantFunctionDoesNotReadItsString() {
+        ComponentReads reads = columns(List.of("word")).reads();
+        List<SerializableFunction<String, Long>> functions = List.of(word -> 1L, word -> word == null ? 0L : 1L);
+
+        assertThat(functions)
+                .map(function -> reads.components(function).cardinality())
+                .containsExactly(0, 1);
+    }
+
+    @Test
+    void numbersAndTimesAreParsedAsByTheJdk() throws Exception {
+        List<String> plain = List.of(
+                "0",
+                "-0",
+                "-0.00",
+                "007.50",
+                "-12.3",
+                "0.1",
+                "2147483648",
+                "-999999999999999999",
+                "0.30000000000000004",
+                "123456789.012345");
+        List<String> others = List.of(
+                "",
+                "-",
+                "+1",
+                "1.",
+                ".5",
+                "1.2.3",
+                "1e3",
+                " 1",
+                "1,000",
+                "٣",
+                "9223372036854775808",
+                "2024-02-29",
+                "2023-02-29",
+                "0000-01-01",
+                "+12024-01-01",
+                "2024-13-01",
+                "1969-12-31T23:59:59.5Z",
+                "2024-01-01T00:00:00.123456789Z",
+                "2024-01-01T00:00:00.1234567891Z",
+                "2024-01-01T10:20:30Z",
+                "2024-01-01T24:00:00Z",
+                "2016-12-31T23:59:60Z",
+                "2024-01-01T10:60:00Z",
+                "2024-02-30T10:20:30Z",
+                "2024-01-01T10:20:30.Z",
+                "2024-01-01T10:20:30.25+01:00",
+                "2024-01-01 10:20:30Z");
+
+        assertVectorizedUnlessFailing(
+                Stream.concat(plain.stream(), others.stream()).toList(),
+                List.of(Integer::valueOf, Long::parseLong, Double::parseDouble, LocalDate::parse, Instant::parse));
+        assertThat(isVectorized(plain, text -> new BigDecimal(text))).isTrue();
+        for (String other : others) {
+            assertThat(isVectorized(List.of(other), text -> new BigDecimal(text)))
+                    .as(other)
+                    .isFalse();
+        }
+    }
+
+    private static void assertVectorizedUnlessFailing(
+            List<String> strings, List<SerializableFunction<String, ?>> functions) throws Exception {
+        for (SerializableFunction<String, ?> function : functions) {
+            Map<Boolean, List<String>> byFailure = strings.stream()
+                    .collect(Collectors.partitioningBy(text -> catchException(() -> function.apply(text)) != null));
+
+            assertThat(isVectorized(byFailure.get(false), function))
+                    .as("function %d", functions.indexOf(function))
+                    .isTrue();
+            for (String failing :
+                    byFailure.get(true).stream().distinct().limit(60).toList()) {
+                assertThat(isVectorized(List.of(failing), function)).isFalse();
+            }
+        }
+    }
+}
