@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -24,15 +25,24 @@ public final class TemplateClass {
         try (InputStream code = template.getResourceAsStream(file)) {
             byte[] bytes = Objects.requireNonNull(code, "the class file of the template is missing")
                     .readAllBytes();
-            MethodHandles.Lookup copy = lookup.defineHiddenClassWithClassData(bytes, constants, true);
             @SuppressWarnings("unchecked") // a copy has the same supertype as its template
-            T made = (T) copy.findConstructor(copy.lookupClass(), MethodType.methodType(void.class))
+            T copy = (T) instance(lookup, bytes, constants);
+            return copy;
+        } catch (IOException e) {
+            throw new LinkageError("cannot read " + template.getName(), e);
+        }
+    }
+
+    /** Defines a class file with constants, and returns an instance of it. */
+    public static Object instance(MethodHandles.Lookup lookup, byte[] classFile, List<Object> constants) {
+        try {
+            MethodHandles.Lookup defined = lookup.defineHiddenClassWithClassData(classFile, constants, true);
+            return defined.findConstructor(defined.lookupClass(), MethodType.methodType(void.class))
                     .invoke();
-            return made;
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new LinkageError("a copy of " + template.getName() + " can't be defined", e);
+            throw new LinkageError("cannot define a class for " + lookup, e);
         }
     }
 

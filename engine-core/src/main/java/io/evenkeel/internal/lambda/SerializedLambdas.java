@@ -39,4 +39,11 @@ public final class SerializedLambdas {
             return Optional.empty();
         }
     }
+
+    /** Returns whether a function is a lambda that a class has created, which is therefore initialised. */
+    public static boolean isCreatedBy(Object function, Class<?> type) {
+        return of(function)
+                .filter(lambda -> lambda.getCapturingClass().replace('/', '.').equals(type.getName()))
+                .isPresent();
+    }
 }

@@ -46,7 +46,7 @@ record InPlaceOpener(List<InputPartition> parts, List<KeyedSide> sides, ReduceIn
     @Override
     public Records<Object> aggregate(ReduceOperator.Aggregate operator) throws Exception {
         KeyedSide side = sides.get(0);
-        AggregationContext context = AggregationContext.of(inputs.context(), inputs.spills());
+        AggregationContext context = AggregationContext.of(inputs.context(), inputs.rules(), inputs.spills());
         return AggregatedRows.aggregate(parts.get(0).open(), side.key(), side.value(), operator.combiner(), context);
     }
 

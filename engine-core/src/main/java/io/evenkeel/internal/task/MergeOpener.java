@@ -37,7 +37,12 @@ final class MergeOpener {
                     .accept(new InPlaceOpener(
                             parts,
                             reduce.sides(),
-                            new ReduceInputs(context, services.chunks(), spills, services.combineBytes())));
+                            new ReduceInputs(
+                                    context,
+                                    services.columnRules(),
+                                    services.chunks(),
+                                    spills,
+                                    services.combineBytes())));
         }
         return openBoth(operator, parts);
     }

@@ -33,7 +33,8 @@ final class ReduceStepOpener {
     }
 
     private ReduceInputs inputs(Step step, TaskInput input, @Nullable ReadAhead readAhead) {
-        ReduceInputs inputs = new ReduceInputs(task, services.chunks(), spills, services.combineBytes());
+        ReduceInputs inputs =
+                new ReduceInputs(task, services.columnRules(), services.chunks(), spills, services.combineBytes());
         List<ShuffleId> shuffles = input.shuffles(step);
         for (int number = 0; number < shuffles.size(); number++) {
             inputs.add(task.inputs(shuffles.get(number)), shuffles.get(number), input.share(number), readAhead);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.id.MapIndex;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
 import io.evenkeel.internal.exec.aggregate.Combiner;
@@ -129,10 +130,10 @@ final class ShuffleTask {
                     spills.memory(),
                     bytes / (output.combiner() == null ? 2 : 4));
             SubtaskBatches subtasks = new SubtaskBatches(exchange, services, output.combiner() == null);
-            encode(rows, output, exchange, checksum, context, spills, bytes);
+            encode(rows, output, exchange, checksum, context, services.columnRules(), spills, bytes);
             while (context instanceof TaskRun task && task.splitter().isSplit()) {
                 subtasks.writeSplit(task.splitter(), keys);
-                encode(rows, output, exchange, checksum, context, spills, bytes);
+                encode(rows, output, exchange, checksum, context, services.columnRules(), spills, bytes);
             }
             MapOutput written = commit(writer, context);
             if (checksum != null) {
@@ -166,10 +167,11 @@ final class ShuffleTask {
             ExchangeWriter exchange,
             @Nullable KeyChecksum checksum,
             TaskContext context,
+            ColumnRules rules,
             SpillContext spills,
             long combineBytes)
             throws Exception {
-        try (RowOutput encoding = open(output, exchange, checksum, context, spills, combineBytes)) {
+        try (RowOutput encoding = open(output, exchange, checksum, context, rules, spills, combineBytes)) {
             rows.forEachRemaining(new Checked(encoding, context));
             encoding.finish();
         }
@@ -223,6 +225,7 @@ final class ShuffleTask {
             ExchangeWriter exchange,
             @Nullable KeyChecksum checksum,
             TaskContext context,
+            ColumnRules rules,
             SpillContext spills,
             long combineBytes) {
         Combiner<Object, Object> combiner = output.combiner();
@@ -230,7 +233,7 @@ final class ShuffleTask {
             return new SortedRoundRobinOutput(output.value(), exchange, context, spills);
         }
         if (combiner != null) {
-            AggregationContext aggregation = AggregationContext.of(context, spills);
+            AggregationContext aggregation = AggregationContext.of(context, rules, spills);
             return new PartialAggregation(
                     output.key(), output.value(), combiner, aggregation, exchange, combineBytes, checksum);
         }

@@ -181,7 +181,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext, F
             if (layout != null) {
                 exchange.beginWith(layout.rowType(codecs()));
             }
-            ShuffleTask.encode(rows, shuffle, exchange, checksum, this, spills, bytes);
+            ShuffleTask.encode(rows, shuffle, exchange, checksum, this, services.columnRules(), spills, bytes);
             counters.notePeakExecutionBytes(memory.peakBytes());
             output.emit(keys.sketch(), 0);
             if (checksum != null) {

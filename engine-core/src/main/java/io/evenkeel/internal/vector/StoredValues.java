@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * The variable-width values of one column of a {@link RowContainer}, each identified by a word. Values that repeat are stored once, in a
+ * The variable-width values of one column of stored rows, each identified by a word. Values that repeat are stored once, in a
  * dictionary of limited size. All others are copied into pages, which are never moved.
  *
  * <pre>
@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
  *
  * Confined to the task's thread.
  */
-final class StoredValues {
+public final class StoredValues {
 
     private static final int FIELD_BITS = 21;
     private static final int FIELD_MASK = (1 << FIELD_BITS) - 1;
@@ -48,7 +48,7 @@ final class StoredValues {
     @SuppressWarnings("UnusedVariable") // written so that the prefetching loads are not eliminated
     private int prefetched;
 
-    StoredValues(Codec<Object> codec, IntFunction<byte[]> allocator, int maxPageBytes) {
+    public StoredValues(Codec<Object> codec, IntFunction<byte[]> allocator, int maxPageBytes) {
         this.codec = codec;
         this.allocator = allocator;
         this.maxPageBytes = Math.max(MIN_PAGE_BYTES, Math.min(maxPageBytes, MAX_PAGE_BYTES));
@@ -56,14 +56,19 @@ final class StoredValues {
     }
 
     /** Returns the length of the longest value. */
-    int longest() {
+    public int longest() {
         return longest;
     }
 
-    /** Returns an estimate of the memory after adding some rows. The dictionary grows by doubling. */
+    /** Returns an estimate of the memory. The dictionary grows by doubling. */
+    public long bytes() {
+        return pageBytes + 2 * repeated.bytes();
+    }
+
+    /** Returns the same after adding some rows. */
     long bytes(Vector more, int count) {
         Dictionary source = more.dictionary();
-        long bytes = pageBytes + 2 * repeated.bytes();
+        long bytes = bytes();
         if (isDeduplicated(source)) {
             return bytes + 2 * Math.min((long) count * source.longest(), source.length());
         }
@@ -80,7 +85,7 @@ final class StoredValues {
     }
 
     /** Copies the values of some rows, and returns their words. The array is valid until the next call. */
-    long[] add(Vector values, int count) {
+    public long[] add(Vector values, int count) {
         Dictionary source = values.dictionary();
         if (isDeduplicated(source)) {
             long[] ids = repeated.ids(values, count, true).words(count);
@@ -142,7 +147,7 @@ final class StoredValues {
     }
 
     /** Turns the words in a vector into dictionary ids. Values in pages are copied into a flat dictionary of the vector. */
-    void resolve(Vector column, int count) {
+    public void resolve(Vector column, int count) {
         long[] ids = column.open(count);
         Dictionary shared = repeated.dictionary();
         long length = 0;

@@ -73,6 +73,15 @@ public final class Vector {
         return false;
     }
 
+    /** Makes the first rows the null flags of some dictionary ids. */
+    public void markPresent(Vector ids, int rows) {
+        long[] source = ids.words(rows);
+        long[] flags = open(rows);
+        for (int row = 0; row < rows; row++) {
+            flags[row] = -source[row] >>> (Long.SIZE - 1);
+        }
+    }
+
     /** Makes the vector lazy: the loader fills it on the first read. */
     public void defer(Consumer<Vector> filling) {
         loader = filling;

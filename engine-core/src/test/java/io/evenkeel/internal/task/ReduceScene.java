@@ -171,7 +171,8 @@ final class ReduceScene implements AutoCloseable {
 
     /** Opens the reduce side anew; the caller closes it. */
     Records<Object> open(ReduceOperator operator) throws Exception {
-        ReduceInputs opened = new ReduceInputs(task, services.chunks(), spills, services.combineBytes());
+        ReduceInputs opened =
+                new ReduceInputs(task, services.columnRules(), services.chunks(), spills, services.combineBytes());
         for (int shuffle = 0; shuffle < inputs.size(); shuffle++) {
             opened.add(inputs.get(shuffle), new ShuffleId(shuffle), ShufflePartitionSpec.of(0));
         }

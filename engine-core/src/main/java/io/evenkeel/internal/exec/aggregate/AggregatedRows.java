@@ -32,7 +32,7 @@ public final class AggregatedRows implements Records<Object> {
 
     /** Reads and merges the states that partial aggregations have written to the first input. */
     public static Records<Object> merge(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
-        AggregationContext context = AggregationContext.of(inputs.context(), inputs.spills());
+        AggregationContext context = AggregationContext.of(inputs.context(), inputs.rules(), inputs.spills());
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
         try {
             try (BatchSource pairs = inputs.batchesWithObjects(0)) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.spill.SpillContext;
@@ -16,11 +17,16 @@ import java.util.function.Consumer;
  * @param onFailedRow see {@link FailureReport#failedAt}
  */
 public record AggregationContext(
-        CodecRegistry codecs, SpillContext spills, Runnable checkCancelled, Consumer<Object> onFailedRow) {
+        CodecRegistry codecs,
+        ColumnRules rules,
+        SpillContext spills,
+        Runnable checkCancelled,
+        Consumer<Object> onFailedRow) {
 
     /** Returns the services of a running task. */
-    public static AggregationContext of(TaskContext task, SpillContext spills) {
-        return new AggregationContext(task.codecs(), spills, task::checkCancelled, FailureReport.of(task)::failedAt);
+    public static AggregationContext of(TaskContext task, ColumnRules rules, SpillContext spills) {
+        return new AggregationContext(
+                task.codecs(), rules, spills, task::checkCancelled, FailureReport.of(task)::failedAt);
     }
 
     /** Reports the key and the inputs at which the combiner has failed, in place of an input row that is gone. */

@@ -38,8 +38,8 @@ public final class GroupTable {
     /** The states are renewed after each flush, which must not analyse their functions again. */
     private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
 
-    /** Copies the values of a reduce function that pass through; null until the first do. */
-    private @Nullable GroupedSelection firstValues;
+    /** Null unless a state starts as the first value. */
+    private final @Nullable Reduction reduction;
 
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
@@ -52,11 +52,26 @@ public final class GroupTable {
     private int capacity;
 
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
+        this(combiner, codecs, true);
+    }
+
+    /** @param eliminatesCalls whether a reduce function may be compiled */
+    GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, boolean eliminatesCalls) {
         this.combiner = combiner;
         this.codecs = codecs;
-        this.states = newStates(combiner);
+        this.reduction = combiner instanceof ObjectCombiner<Object, Object> own && own.create() instanceof SameValue
+                ? new Reduction(own, codecs)
+                : null;
+        if (reduction != null && (!eliminatesCalls || !reduction.combiner.isReduce() || comparesRanks(combiner))) {
+            reduction.giveUp();
+        }
+        this.states = newStates();
         this.sizes = new StateSizes(states, codecs.tagged());
         this.columns = new StateColumns(codecs, states);
+    }
+
+    private GroupedAccumulator<Object, Object> newStates() {
+        return reduction == null || reduction.isCalled() ? newStates(combiner) : new GroupedReduction(reduction);
     }
 
     private GroupedAccumulator<Object, Object> newStates(Combiner<Object, Object> of) {
@@ -254,13 +269,7 @@ public final class GroupTable {
     /** Returns the states of single rows if they are copies of their columns, as for any reduce function; otherwise null. */
     @Nullable
     Batch singletons(RowValues values) {
-        if (!(combiner instanceof ObjectCombiner<?, ?> own && own.create() instanceof SameValue)) {
-            return null;
-        }
-        firstValues = firstValues != null
-                ? firstValues
-                : new GroupedSelection(new SelectionInput(new Selection.First()), codecs);
-        return firstValues.singletons(values);
+        return reduction == null ? null : reduction.values.copy(values);
     }
 
     /**
@@ -378,7 +387,7 @@ public final class GroupTable {
     }
 
     private void resetStates() {
-        states = newStates(combiner);
+        states = newStates();
         sizes = new StateSizes(states, codecs.tagged());
         capacity = 0;
     }

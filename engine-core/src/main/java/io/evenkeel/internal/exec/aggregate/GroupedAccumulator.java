@@ -78,7 +78,7 @@ abstract class GroupedAccumulator<V, C> {
     }
 
     /** Merges a batch of any row type without creating its objects. Returns false, having merged nothing, if it cannot. */
-    boolean tryMerge(int[] groups, Batch states) {
+    boolean tryMerge(int[] groups, Batch states) throws Exception {
         return false;
     }
 

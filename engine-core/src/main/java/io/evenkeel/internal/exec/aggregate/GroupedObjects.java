@@ -4,7 +4,6 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
-import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** A state object per group, for any combiner. */
@@ -13,9 +12,6 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     private final Combiner<V, C> combiner;
     private final CombiningLoops.Finder loops;
     private final ObjectSlots combined = new ObjectSlots();
-
-    /** Whether {@link DecimalAdditions} can replace the combiner; null until the states are decimals. */
-    private @Nullable Boolean addsDecimals;
 
     GroupedObjects(Combiner<V, C> combiner) {
         this.combiner = combiner;
@@ -69,12 +65,7 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
         }
         while (late != null && row < rows.size()) {
             combined.preferWords(); // the first state determines the class
-            if (late.copied() != null && addsDecimals()) {
-                row = DecimalAdditions.addAll(late.copied(), rows, row, groups, combined.words());
-            }
-            if (row < rows.size()) {
-                row = loops.of(late, combined).combine(rows, row, groups, combined);
-            }
+            row = loops.of(late, combined).combine(rows, row, groups, combined);
         }
         return input + 1;
     }
@@ -93,17 +84,6 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
                 first,
                 Math.min(count, Batch.maxRows(types.rowType().columns())),
                 types.rowType());
-    }
-
-    private boolean addsDecimals() {
-        WordLayout layout = combined.layout();
-        if (layout == null || layout.type() != BigDecimal.class) {
-            return false;
-        }
-        if (addsDecimals == null) {
-            addsDecimals = DecimalAdditions.canReplace(combiner);
-        }
-        return addsDecimals;
     }
 
     @Override

@@ -233,19 +233,6 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         return input + 1;
     }
 
-    /** Returns a copy of the values that is valid as long as the rows; null if they are not columns. */
-    @Nullable
-    Batch singletons(RowValues rows) {
-        LateValues late = rows.late(0);
-        if (late == null || late.copied() == null) {
-            return null;
-        }
-        flush();
-        ColumnRows values = analysis.valuesOf(rows, late.copied());
-        analysis.prepare(values);
-        return copy(values, rows.positions(), rows.size());
-    }
-
     /** Returns a reused batch of the values at some positions, or null if they have to be copied as objects. */
     @SuppressWarnings("ReferenceEquality") // the builder keeps its type object until it widens
     private @Nullable Batch copy(ColumnRows values, int[] positions, int count) {

@@ -107,7 +107,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             long maxBytes) {
         this.step = step;
         this.combiner = combiner;
-        this.table = new GroupTable(combiner, context.codecs());
+        this.table = new GroupTable(combiner, context.codecs(), context.rules().eliminatesCalls());
         this.spilled = new SpilledStates(context.spills());
         this.output = output;
         this.taskMemory = context.spills().memory();
@@ -210,13 +210,14 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     void merge(BatchSource input) throws Exception {
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             checkCancelled.run();
-            isColumnar &= table.mergesInColumns(pairs.values().rowType());
+
             table.widen(pairs.keys().rowType());
             if (maxGroups > 0) {
                 makeRoom(pairs.size(), table.maxGrowth(pairs));
             }
             Batch deferred = table.merge(
                     pairs, input instanceof ReadAhead.Source ahead ? ahead.valueObjects() : null, maxGroups);
+            isColumnar &= table.mergesInColumns(pairs.values().rowType());
             if (deferred != null) {
                 spilled.add(deferred);
             } else {

@@ -36,6 +36,12 @@ public record ObjectCombiner<V, C>(
         }
     }
 
+    /** Returns whether a state starts as the first value, and one function both adds and merges. */
+    @SuppressWarnings("ReferenceEquality") // functions have no other equality
+    boolean isReduce() {
+        return create instanceof SameValue && (Object) add == merge;
+    }
+
     /** Returns the parts of a value that the functions read. */
     PartsRead partsRead() {
         return create instanceof FromZero<V, C> first

@@ -9,7 +9,6 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PrunedParts;
-import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
@@ -40,14 +39,11 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
     }
 
     /** Returns the selection that a combiner makes, if it is known to be one. */
-    @SuppressWarnings("ReferenceEquality") // one function object both adds and merges
     static Optional<Selection> of(ObjectCombiner<?, ?> combiner) {
         if (combiner.add() instanceof Selection selection) {
             return Optional.of(selection);
         }
-        return combiner.create() instanceof SameValue && (Object) combiner.add() == combiner.merge()
-                ? Proven.of(combiner.add())
-                : Optional.empty();
+        return combiner.isReduce() ? Proven.of(combiner.add()) : Optional.empty();
     }
 
     /**

@@ -125,7 +125,8 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
                     && compared.value() instanceof Value.Expression comparison) {
                 return sign(comparison).map(sign -> isOn(compared.sides(), sign));
             }
-            return test instanceof Decision.Initialized used && isInitialized(used.type())
+            return test instanceof Decision.Initialized used
+                            && SerializedLambdas.isCreatedBy(selection.function(), used.type())
                     ? Optional.of(true)
                     : Optional.empty();
         }
@@ -140,14 +141,6 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
                             && comparison.operands().get(1) instanceof Value.Input right
                     ? Optional.ofNullable(signs.get(Arrays.asList(both.find(left), both.find(right))))
                     : Optional.empty();
-        }
-
-        /** Only the class that created the lambda is known to be initialized. */
-        private boolean isInitialized(Class<?> type) {
-            return SerializedLambdas.of(selection.function())
-                    .filter(lambda ->
-                            lambda.getCapturingClass().replace('/', '.').equals(type.getName()))
-                    .isPresent();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
@@ -54,14 +55,17 @@ public final class ReduceInputs {
     }
 
     private final TaskContext context;
+    private final ColumnRules rules;
     private final ChunkSource shuffles;
     private final SpillContext spills;
     private final long operatorBytes;
     private final List<Input> inputs = new ArrayList<>();
 
     /** Creates the inputs of an operator that should take at most {@code operatorBytes} of the task's memory. */
-    public ReduceInputs(TaskContext context, ChunkSource shuffles, SpillContext spills, long operatorBytes) {
+    public ReduceInputs(
+            TaskContext context, ColumnRules rules, ChunkSource shuffles, SpillContext spills, long operatorBytes) {
         this.context = context;
+        this.rules = rules;
         this.shuffles = shuffles;
         this.spills = spills;
         this.operatorBytes = operatorBytes;
@@ -132,7 +136,7 @@ public final class ReduceInputs {
 
     /** Returns a view of one input, whose key type does not depend on the others. */
     public ReduceInputs only(int input) {
-        ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
+        ReduceInputs view = new ReduceInputs(context, rules, shuffles, spills, operatorBytes);
         view.inputs.add(inputs.get(input));
         return view;
     }
@@ -142,7 +146,7 @@ public final class ReduceInputs {
      * thread may apply the filter to a part of an input.
      */
     public ReduceInputs filtered(UnaryOperator<BatchSource> filter) {
-        ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
+        ReduceInputs view = new ReduceInputs(context, rules, shuffles, spills, operatorBytes);
         for (int number = 0; number < inputs.size(); number++) {
             int input = number;
             Hot hot = inputs.get(input).hot();
@@ -214,6 +218,10 @@ public final class ReduceInputs {
 
     public TaskContext context() {
         return context;
+    }
+
+    public ColumnRules rules() {
+        return rules;
     }
 
     public CodecRegistry codecs() {

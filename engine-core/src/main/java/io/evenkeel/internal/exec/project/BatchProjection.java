@@ -169,18 +169,12 @@ final class BatchProjection {
         ids.pick(source, positions, 0, count);
         boolean hasNull = ids.hasZero(count);
         if (isNullable() && hasNull) {
-            markPresent(ids.words(count), count, into.column(0).open(count));
+            into.column(0).markPresent(ids, count);
             into.settle();
         } else if (isNullable()) {
             into.column(0).fill(1);
         }
         return isNullable() || !hasNull;
-    }
-
-    private static void markPresent(long[] ids, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[row] = -ids[row] >>> (Long.SIZE - 1);
-        }
     }
 
     /** Returns the function from positions to values. A single column of objects needs no generated code. */

@@ -1,15 +1,11 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.Trace;
-import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Evaluates one test of a {@link Trace}, and splits the rows by its outcome. Confined to the task's thread. */
@@ -26,7 +22,8 @@ final class BranchProgram {
     BranchProgram(ExpressionCompiler compiler, Decision.Test test) {
         this.compiler = compiler;
         this.isNullTest = test instanceof Decision.IsNull;
-        this.marks = test instanceof Decision.IsNull isNull ? presence((RowForm) isNull.value()) : outcome(test);
+        this.marks =
+                test instanceof Decision.IsNull isNull ? compiler.presence((RowForm) isNull.value()) : outcome(test);
     }
 
     /** Returns the values that a test compares. */
@@ -40,22 +37,16 @@ final class BranchProgram {
                         : test instanceof Decision.Matches matches ? matches.value() : null);
     }
 
-    private int presence(RowForm form) {
-        if (form instanceof OrNull nullable) {
-            int flag = compiler.program.load(nullable.number());
-            return nullable.form().isNullable() ? compiler.program.mask(presence(nullable.form()), flag) : flag;
-        }
-        return form.valueType() == List.class ? compiler.lists(form) : ((Column) compiler.load(form)).number();
-    }
-
     private int outcome(Decision.Test test) {
         Decision.Test onRegisters;
         if (test instanceof Decision.Compared compared) {
-            onRegisters = new Decision.Compared(registers(compared.value()), compared.constant(), compared.sides());
+            onRegisters =
+                    new Decision.Compared(compiler.operand(compared.value()), compared.constant(), compared.sides());
         } else if (test instanceof Decision.Related related) {
-            onRegisters = new Decision.Related(registers(related.value()), registers(related.other()), related.sides());
+            onRegisters = new Decision.Related(
+                    compiler.operand(related.value()), compiler.operand(related.other()), related.sides());
         } else if (test instanceof Decision.Matches matches) {
-            onRegisters = new Decision.Matches(registers(matches.value()), matches.match(), matches.constant());
+            onRegisters = new Decision.Matches(compiler.operand(matches.value()), matches.match(), matches.constant());
         } else {
             throw new NotVectorizableException();
         }
@@ -66,14 +57,6 @@ final class BranchProgram {
             NotVectorizableException.unless(kernel.test(registers, count, own.open(count)));
             return own;
         });
-    }
-
-    private RowForm registers(InputShape value) {
-        RowForm form =
-                value instanceof Expression expression ? compiler.compile(expression) : compiler.load((RowForm) value);
-        return form instanceof Column column && column.type() == boolean.class
-                ? new Column(column.number(), int.class)
-                : form;
     }
 
     /** Returns for how many of the rows at some positions the test holds. */

@@ -26,7 +26,7 @@ public final class ComparisonKernels {
 
     private static final int ORDERED = BELOW | EQUAL | ABOVE;
 
-    private static final Set<Class<?>> INTEGERS = Set.of(byte.class, short.class, int.class, long.class);
+    static final Set<Class<?>> INTEGERS = Set.of(byte.class, short.class, int.class, long.class);
 
     private ComparisonKernels() {}
 

@@ -42,7 +42,9 @@ final class DecimalKernels {
             case "D.valueOf(long,int)" -> valueOf(of.get(0), compiler.word(of.get(1)));
             case "D.add(D,D)" -> aligned(of, (left, right) -> checked(Math.addExact(left, right)));
             case "D.subtract(D,D)" -> aligned(of, (left, right) -> checked(Math.subtractExact(left, right)));
-            case "D.compareTo(D,D)" -> new Column(aligned(of, Long::compare).first(), int.class);
+            case "D.compareTo(D,D)" -> new Column(order(operand(of.get(0)), operand(of.get(1))), int.class);
+            case "D.max(D,D)" -> select(operand(of.get(0)), operand(of.get(1)), -1);
+            case "D.min(D,D)" -> select(operand(of.get(0)), operand(of.get(1)), 1);
             case "D.multiply(D,D)" -> multiply(operand(of.get(0)), operand(of.get(1)));
             case "D.intValue(D)" -> NumberKernels.cast(program, toLong(of.get(0), RoundingMode.DOWN), int.class);
             case "D.negate(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(-word));
@@ -102,10 +104,27 @@ final class DecimalKernels {
                 program.map(left.second(), right.second(), Long::sum));
     }
 
-    /** Applies an operation to the unscaled values of two decimals at the larger of their scales. */
+    /** Returns the register of the sign of a difference. */
+    int order(Logical left, Logical right) {
+        return aligned(left, right, Long::compare).first();
+    }
+
+    /** Returns the right decimal where the difference has a sign, and otherwise the left one. */
+    private Logical select(Logical left, Logical right, int sign) {
+        int isRight = program.mapWith(order(left, right), sign, (actual, wanted) -> actual == wanted ? 1 : 0);
+        return decimal(select(left.first(), right.first(), isRight), select(left.second(), right.second(), isRight));
+    }
+
+    private int select(int left, int right, int isRight) {
+        return program.map(left, program.mask(program.map(left, right, (from, to) -> to - from), isRight), Long::sum);
+    }
+
     private Logical aligned(List<Value> operands, LongBinaryOperator operation) {
-        Logical left = operand(operands.get(0));
-        Logical right = operand(operands.get(1));
+        return aligned(operand(operands.get(0)), operand(operands.get(1)), operation);
+    }
+
+    /** Applies an operation to the unscaled values of two decimals at the larger of their scales. */
+    private Logical aligned(Logical left, Logical right, LongBinaryOperator operation) {
         int scale = program.map(left.second(), right.second(), Math::max);
         return decimal(
                 program.map(
@@ -117,7 +136,7 @@ final class DecimalKernels {
 
     /** Returns an unscaled value at another scale if that is larger, and otherwise unchanged. */
     private int raised(int unscaled, int scale, int wanted) {
-        int factor = program.map(scale, wanted, (from, to) -> powerOfTen(Math.max(0, to - from)));
+        int factor = program.map(scale, wanted, (from, to) -> to <= from ? 1 : powerOfTen(to - from));
         return program.mapUnless(unscaled, factor, 1, DecimalKernels::product);
     }
 

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
@@ -106,6 +107,23 @@ final class ExpressionCompiler {
         throw new NotVectorizableException();
     }
 
+    /** Compiles a value that a test compares. A boolean becomes an integer. */
+    RowForm operand(InputShape value) {
+        RowForm form = value instanceof Expression expression ? compile(expression) : load((RowForm) value);
+        return form instanceof Column column && column.type() == boolean.class
+                ? new Column(column.number(), int.class)
+                : form;
+    }
+
+    /** Returns a register that is 0 where a value of the batch is null. */
+    int presence(RowForm form) {
+        if (form instanceof OrNull nullable) {
+            int flag = program.load(nullable.number());
+            return nullable.form().isNullable() ? program.mask(presence(nullable.form()), flag) : flag;
+        }
+        return form.valueType() == List.class ? lists(form) : ((Column) load(form)).number();
+    }
+
     /** Gathers the ids of lists, which must be those of a scan. The methods of any other list may be a user's. */
     int lists(RowForm form) {
         NotVectorizableException.unless(form instanceof Column && form.valueType() == List.class);
@@ -159,7 +177,7 @@ final class ExpressionCompiler {
         throw new NotVectorizableException();
     }
 
-    private RowForm constant(Object value) {
+    RowForm constant(Object value) {
         Class<?> type = Primitives.unbox(value.getClass());
         if (type.isPrimitive()) {
             return new Column(program.constant(PrimitiveKind.of(type).word(value)), type);

@@ -81,20 +81,27 @@ final class NumberKernels {
     private static @Nullable LongBinaryOperator method(String signature) {
         return switch (signature) {
             case "Integer.compare(int,int)", "Long.compare(long,long)" -> Long::compare;
+            case "Integer.sum(int,int)" -> operator("+(int,int)");
+            case "Long.sum(long,long)" -> operator("+(long,long)");
+            case "Double.sum(double,double)" -> operator("+(double,double)");
+            case "Math.addExact(int,int)" -> (left, right) -> Math.addExact((int) left, (int) right);
+            case "Math.addExact(long,long)" -> Math::addExact;
             case "Math.abs(int)" -> (word, unused) -> Math.abs((int) word);
             case "Math.abs(long)" -> (word, unused) -> Math.abs(word);
             case "Math.abs(double)" -> (word, unused) -> bits(Math.abs(real(word)));
             case "Math.floorDiv(int,int)" -> (left, right) -> Math.floorDiv((int) left, (int) right);
             case "Math.floorDiv(long,int)", "Math.floorDiv(long,long)" -> Math::floorDiv;
             case "Math.floorMod(int,int)", "Math.floorMod(long,int)", "Math.floorMod(long,long)" -> Math::floorMod;
-            case "Math.min(double,double)" -> (left, right) -> bits(Math.min(real(left), real(right)));
-            case "Math.max(double,double)" -> (left, right) -> bits(Math.max(real(left), real(right)));
+            case "Math.min(double,double)", "Double.min(double,double)" ->
+                (left, right) -> bits(Math.min(real(left), real(right)));
+            case "Math.max(double,double)", "Double.max(double,double)" ->
+                (left, right) -> bits(Math.max(real(left), real(right)));
             case "Math.floor(double)" -> (word, unused) -> bits(Math.floor(real(word)));
             case "Math.ceil(double)" -> (word, unused) -> bits(Math.ceil(real(word)));
             case "Math.sqrt(double)" -> (word, unused) -> bits(Math.sqrt(real(word)));
             case "Math.log(double)" -> (word, unused) -> bits(Math.log(real(word)));
-            case "Math.min(int,int)", "Math.min(long,long)" -> Math::min;
-            case "Math.max(int,int)", "Math.max(long,long)" -> Math::max;
+            case "Math.min(int,int)", "Math.min(long,long)", "Integer.min(int,int)", "Long.min(long,long)" -> Math::min;
+            case "Math.max(int,int)", "Math.max(long,long)", "Integer.max(int,int)", "Long.max(long,long)" -> Math::max;
             case "Math.round(double)" -> (word, unused) -> Math.round(real(word));
             default -> null;
         };

@@ -49,6 +49,11 @@ final class ResultProgram {
         return results;
     }
 
+    /** Returns the register of a new column. */
+    int output(int column) {
+        return outputs[column];
+    }
+
     private boolean isCopied(RowForm target) {
         return target.columns().length() <= firstColumn;
     }

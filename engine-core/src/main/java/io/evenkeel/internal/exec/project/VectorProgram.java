@@ -23,7 +23,17 @@ final class VectorProgram {
         Vector run(Vector[] registers, int count);
     }
 
+    /** What a step computes for one row, if that depends on nothing but words. */
+    sealed interface Instruction {}
+
+    record Load(int column) implements Instruction {}
+
+    record Constant(long word) implements Instruction {}
+
+    record Apply(int left, int right, LongBinaryOperator operation) implements Instruction {}
+
     private final List<Step> steps = new ArrayList<>();
+    private final List<Instruction> instructions = new ArrayList<>();
     private final Map<Integer, Integer> loaded = new HashMap<>();
     private Vector[] registers = {};
     private Vector[] columns = {};
@@ -37,11 +47,22 @@ final class VectorProgram {
         return steps.size() - 1;
     }
 
+    private int add(Instruction instruction, Step step) {
+        instructions.add(instruction);
+        return add(step);
+    }
+
+    /** Returns the instruction of each register. Ends the compilation if a step has none. */
+    List<Instruction> instructions() {
+        NotVectorizableException.unless(instructions.size() == steps.size());
+        return instructions;
+    }
+
     /** Gathers a column of the batch. */
     int load(int column) {
         return loaded.computeIfAbsent(column, unused -> {
             Vector own = new Vector();
-            return add((earlier, count) -> {
+            return add(new Load(column), (earlier, count) -> {
                 own.pick(columns[column], positions, 0, count);
                 own.settle(count);
                 return own;
@@ -57,14 +78,17 @@ final class VectorProgram {
         Vector own = new Vector();
         own.use(values);
         own.fill(word);
-        return add((earlier, count) -> own);
+        Step step = (earlier, count) -> own;
+        return values == null ? add(new Constant(word), step) : add(step);
     }
 
     /** Applies an operation to the words of two registers. */
     @CanIgnoreReturnValue
     int map(int left, int right, LongBinaryOperator operation) {
         Vector own = new Vector();
-        return add((earlier, count) -> apply(earlier[left], earlier[right], operation, count, own));
+        return add(
+                new Apply(left, right, operation),
+                (earlier, count) -> apply(earlier[left], earlier[right], operation, count, own));
     }
 
     /** Applies an operation to the words of a register and a constant. */
@@ -76,7 +100,7 @@ final class VectorProgram {
     /** Works like {@link #map} for an operation that returns its left operand if the right one is {@code neutral}. Ids stay ids. */
     int mapUnless(int left, int right, long neutral, LongBinaryOperator operation) {
         Vector own = new Vector();
-        return add((earlier, count) -> {
+        return add(new Apply(left, right, operation), (earlier, count) -> {
             if (earlier[right].isConstant() && earlier[right].get(0) == neutral) {
                 return earlier[left];
             }

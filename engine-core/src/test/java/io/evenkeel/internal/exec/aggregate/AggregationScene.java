@@ -6,6 +6,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.Unspillable;
@@ -69,7 +70,7 @@ final class AggregationScene implements AutoCloseable {
     /** @param pressureInterval all memory is asked for at one in this many rows; 0 for never */
     AggregationScene(Path directory, long memoryBytes, Random random, int pressureInterval) throws IOException {
         this.task = new SpillScene(directory, memoryBytes, SpillScene.small(3), SpillScene.anyPages(random));
-        this.context = new AggregationContext(CODECS, task.context(), () -> {}, failedRows::add);
+        this.context = new AggregationContext(CODECS, ColumnRules.DEFAULT, task.context(), () -> {}, failedRows::add);
         this.memoryBytes = memoryBytes;
         this.random = random;
         this.pressureInterval = pressureInterval;

@@ -1,0 +1,288 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.WordRows;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The states of a reduce function. They become {@link ReducedRows} with the first batch of columns, and objects again for good when a
+ * row needs a call of the function. Either way the rows of a group are reduced one by one and in order.
+ */
+final class GroupedReduction extends GroupedAccumulator<Object, Object> {
+    /** A scan may begin and end with single rows. With more in succession, converting them costs more than it saves. */
+    private static final int MAX_SINGLE_ROWS = 2 * Batch.MAX_ROWS;
+
+    private final Reduction reduction;
+    private final RowTypeMatcher matcher = new RowTypeMatcher();
+    private final BatchBuilder builder;
+    private GroupedObjects<Object, Object> objects;
+
+    /** Null while the states are objects. */
+    private @Nullable ReducedRows words;
+
+    /** The number of groups that single rows have created as objects. */
+    private int objectGroups;
+
+    private int singleRows;
+    private int capacity;
+
+    GroupedReduction(Reduction reduction) {
+        this.reduction = reduction;
+        this.builder = BatchBuilder.ofValues(reduction.codecs);
+        this.objects = new GroupedObjects<>(reduction.combiner);
+    }
+
+    @Override
+    void create(int group, @Nullable Object value) throws Exception {
+        if (words == null || !reduce(~group, value)) {
+            objects.create(group, value);
+            objectGroups++;
+        }
+    }
+
+    @Override
+    void add(int group, @Nullable Object value) throws Exception {
+        if (words == null || !reduce(group, value)) {
+            objects.add(group, value);
+        }
+    }
+
+    @Override
+    void put(int group, @Nullable Object state) throws Exception {
+        if (words == null || !reduce(~group, state)) {
+            objects.put(group, state);
+            objectGroups++;
+        }
+    }
+
+    @Override
+    void merge(int group, @Nullable Object state) throws Exception {
+        if (words == null || !reduce(group, state)) {
+            objects.merge(group, state);
+        }
+    }
+
+    @Override
+    int addAll(int[] groups, RowValues rows, int input) throws Exception {
+        LateValues late = rows.late(input);
+        if (words == null && (reduction.isCalled() || !pays(late))) {
+            reduction.giveUp();
+            return objects.addAll(groups, rows, input);
+        }
+        Batch values = reduction.values.copy(rows);
+        if (values == null && words == null) {
+            reduction.giveUp();
+        }
+        singleRows = values == null ? singleRows : 0;
+        for (int row = values == null ? 0 : reduce(groups, values); row < rows.size(); row++) {
+            rows.combining(row);
+            Object value = late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row);
+            if (groups[row] < 0) {
+                create(~groups[row], value);
+            } else {
+                add(groups[row], value);
+            }
+        }
+        return input + 1;
+    }
+
+    /** For primitives alone the JIT eliminates the objects of {@link CombiningLoops}, which copy no values. */
+    private static boolean pays(@Nullable LateValues late) {
+        return late != null && late.copied() != null && !isPrimitive(late.copied());
+    }
+
+    private static boolean isPrimitive(RowForm form) {
+        return form instanceof RowForm.Column column
+                ? column.type().isPrimitive()
+                : !(form instanceof RowForm.Logical) && form.parts().stream().allMatch(GroupedReduction::isPrimitive);
+    }
+
+    @Override
+    boolean tryMerge(int[] groups, Batch states) throws Exception {
+        if (reduction.isCalled()) {
+            return false;
+        }
+        mergeAll(groups, states);
+        return true;
+    }
+
+    @Override
+    void mergeAll(int[] groups, Batch states) throws Exception {
+        int merged = reduce(groups, states);
+        if (merged < states.size()) {
+            IntFunction<@Nullable Object> rest = new BatchDecoder().of(states);
+            StateColumns.mergeObjects(
+                    objects,
+                    Arrays.copyOfRange(groups, merged, states.size()),
+                    states.size() - merged,
+                    row -> rest.apply(merged + row));
+        }
+    }
+
+    private boolean reduce(int group, @Nullable Object value) {
+        if (++singleRows > MAX_SINGLE_ROWS) {
+            toObjects();
+            return false;
+        }
+        builder.clear();
+        builder.add(value);
+        return reduce(new int[] {group}, builder.build()) == 1;
+    }
+
+    /** Reduces the first rows of a batch on words, and returns their number. Unless that is all, the states are objects afterwards. */
+    private int reduce(int[] groups, Batch values) {
+        ReducedRows current = words;
+        if (current == null && objectGroups > 0) {
+            current = WordRows.supports(values.rowType()) ? fromObjects() : null;
+            if (current == null) {
+                toObjects();
+                return 0;
+            }
+        }
+        ReducedRows fitting = fit(current, values);
+        int added = 0;
+        if (fitting != null) {
+            objects = words == null ? new GroupedObjects<>(reduction.combiner) : objects;
+            words = fitting;
+            added = fitting.add(matcher.converted(values, fitting.rowType()), groups);
+        }
+        if (added < values.size()) {
+            toObjects();
+        }
+        return added;
+    }
+
+    /** Returns the same states in a layout that also holds some values, or null if there is none. */
+    private @Nullable ReducedRows fit(@Nullable ReducedRows current, Batch values) {
+        RowType type = current == null
+                ? values.rowType()
+                : matcher.widened(current.rowType(), values.rowType(), reduction.codecs)
+                        .orElse(current.rowType());
+        boolean keepsType = current != null && matcher.matches(current.rowType(), type);
+        if (!keepsType && !WordRows.supports(type)) {
+            return null;
+        }
+        RowForm form = reduction.formOf(matcher.converted(values, type));
+        if (current != null && keepsType && form.equals(current.form()) && !current.needsCompaction()) {
+            return current;
+        }
+        ReducedRows copy = reduction.newRows(type, form);
+        if (copy != null) {
+            copy.resize(capacity);
+        }
+        while (current != null && copy != null && copy.size() < current.size()) {
+            copy = append(copy, current.get(copy.size(), current.size() - copy.size()));
+        }
+        return copy;
+    }
+
+    /** Returns the states followed by further ones, or null if they cannot be words. */
+    private @Nullable ReducedRows append(@Nullable ReducedRows current, Batch states) {
+        ReducedRows all = fit(current, states);
+        if (all == null) {
+            return null;
+        }
+        int[] groups = new int[states.size()];
+        Arrays.setAll(groups, row -> ~(all.size() + row));
+        return all.add(matcher.converted(states, all.rowType()), groups) == groups.length ? all : null;
+    }
+
+    private @Nullable ReducedRows fromObjects() {
+        ReducedRows all = null;
+        for (int group = 0; group < objectGroups && objectGroups <= MAX_SINGLE_ROWS && (all != null || group == 0); ) {
+            builder.clear();
+            while (group < objectGroups && !builder.isFull()) {
+                builder.add(objects.get(group++));
+            }
+            all = append(all, builder.build());
+        }
+        return all;
+    }
+
+    private void toObjects() {
+        reduction.giveUp();
+        ReducedRows all = words;
+        if (all == null) {
+            return;
+        }
+        words = null;
+        if (all.size() > 0) { // the slots choose their layout when they grow
+            objects.resize(1);
+            objects.put(0, all.get(0, 1).value(0));
+        }
+        objects.resize(capacity);
+        BatchDecoder decoder = new BatchDecoder();
+        for (int group = 0; group < all.size(); ) {
+            Batch batch = all.get(group, all.size() - group);
+            IntFunction<@Nullable Object> states = decoder.of(batch);
+            for (int row = 0; row < batch.size(); row++) {
+                objects.put(group++, states.apply(row));
+            }
+        }
+    }
+
+    @Override
+    @Nullable
+    Object get(int group) {
+        return words == null ? objects.get(group) : words.get(group, 1).value(0);
+    }
+
+    @Override
+    boolean storesRows() {
+        return words != null;
+    }
+
+    @Override
+    Batch storedRows(int first, int count) {
+        return Objects.requireNonNull(words).get(first, count);
+    }
+
+    @Override
+    @Nullable
+    Batch tryStore(int first, int count, BatchBuilder types) {
+        return objects.tryStore(first, count, types);
+    }
+
+    @Override
+    void prefetch(int[] groups, int count) {
+        objects.prefetch(groups, count);
+    }
+
+    @Override
+    void resize(int groups) {
+        capacity = groups;
+        if (words == null) {
+            objects.resize(groups);
+        } else {
+            words.resize(groups);
+        }
+    }
+
+    @Override
+    long groupBytes() {
+        return words == null ? objects.groupBytes() : words.groupBytes();
+    }
+
+    @Override
+    long variableBytes() {
+        return words == null ? objects.variableBytes() : words.variableBytes();
+    }
+
+    @Override
+    boolean holdsObjects() {
+        return objects.holdsObjects();
+    }
+
+    @Override
+    boolean holdsSmallValues() {
+        return objects.holdsSmallValues();
+    }
+}
