@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -135,7 +136,9 @@ final class ExpressionBuilder {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Class<?> owner = method.getDeclaringClass();
-        if ((owner == List.class || owner == Collection.class)
+        if (arguments.size() > 1 && ConstantLookups.isTable(arguments.get(0))) {
+            return new ConstantLookups(path, this).call(method, arguments);
+        } else if ((owner == List.class || owner == Collection.class)
                 && arguments.size() == 1
                 && !Modifier.isStatic(method.getModifiers())) {
             return ofList(method.getName(), arguments.get(0));
@@ -326,14 +329,24 @@ final class ExpressionBuilder {
                 : call(method(String.class, "valueOf", Object.class), List.of(value));
     }
 
-    private @Nullable Value expression(String name, @Nullable Method method, List<Value> operands, Class<?> type) {
+    /** Returns an operation, or null if it is too large or an operand is not understood. */
+    @Nullable
+    Value expression(String name, @Nullable Method method, List<Value> operands, Class<?> type) {
         Expression result = new Expression(name, method, operands, type);
-        if (result.weight() > MAX_WEIGHT || !operands.stream().allMatch(this::isOperand)) {
+        if (result.weight() > MAX_WEIGHT
+                || !operands.stream()
+                        .skip(isLookup(method) && ConstantLookups.isTable(operands.get(0)) ? 1 : 0)
+                        .allMatch(this::isOperand)) {
             return null;
         }
         operands.forEach(roots::remove);
         roots.add(result);
         return result;
+    }
+
+    private static boolean isLookup(@Nullable Method method) {
+        return method != null
+                && List.of(Collection.class, List.class, Map.class).contains(method.getDeclaringClass());
     }
 
     private boolean isOperand(Value value) {
@@ -343,7 +356,7 @@ final class ExpressionBuilder {
                         || (path.shapeOf(value) != null && !path.findings.isNullable(value)));
     }
 
-    private static Method method(Class<?> owner, String name, Class<?>... parameters) {
+    static Method method(Class<?> owner, String name, Class<?>... parameters) {
         try {
             return owner.getMethod(name, parameters);
         } catch (NoSuchMethodException e) {

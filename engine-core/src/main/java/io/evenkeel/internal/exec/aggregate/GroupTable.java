@@ -66,7 +66,7 @@ public final class GroupTable {
             reduction.giveUp();
         }
         this.states = newStates();
-        this.sizes = new StateSizes(states, codecs.tagged());
+        this.sizes = new StateSizes(states, codecs);
         this.columns = new StateColumns(codecs, states);
     }
 
@@ -388,7 +388,7 @@ public final class GroupTable {
 
     private void resetStates() {
         states = newStates();
-        sizes = new StateSizes(states, codecs.tagged());
+        sizes = new StateSizes(states, codecs);
         capacity = 0;
     }
 }

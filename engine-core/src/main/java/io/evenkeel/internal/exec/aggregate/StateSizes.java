@@ -2,9 +2,12 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.HashSlots;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the heap size of states that are objects, as {@value #OBJECT_FACTOR} times the length of their encoding. Confined to the
@@ -28,7 +31,8 @@ final class StateSizes {
     private static final int MAX_RETAINED_BUFFER_BYTES = 1 << 16;
 
     private final GroupedAccumulator<Object, Object> states;
-    private final Codec<Object> codec;
+    private final CodecRegistry codecs;
+    private @Nullable Codec<Object> ofBeans;
     private ByteWriter encoded = new ByteWriter(0);
     private int[] weights = {};
 
@@ -53,10 +57,9 @@ final class StateSizes {
         }
     }
 
-    /** @param codec accepts any state */
-    StateSizes(GroupedAccumulator<Object, Object> states, Codec<Object> codec) {
+    StateSizes(GroupedAccumulator<Object, Object> states, CodecRegistry codecs) {
         this.states = states;
-        this.codec = codec;
+        this.codecs = codecs;
     }
 
     /**
@@ -95,7 +98,8 @@ final class StateSizes {
             (isExact(group, weightBefore) ? exact : sample).add(-1, lengths[group]);
         }
         encoded.reset();
-        codec.write(states.heldObjects(group), encoded);
+        Object state = states.heldObjects(group);
+        codecOf(state).write(state, encoded);
         if (lengths[group] > 0) {
             grownBytes += (long) encoded.position() - lengths[group];
         } else {
@@ -106,6 +110,15 @@ final class StateSizes {
         if (encoded.array().length > MAX_RETAINED_BUFFER_BYTES) {
             encoded = new ByteWriter(0);
         }
+    }
+
+    /** The tagged codec would start Kryo for a bean, which the shuffle does not need. */
+    private Codec<Object> codecOf(@Nullable Object state) {
+        if (state == null || !RecordShape.isPlainBean(state.getClass())) {
+            return codecs.tagged();
+        }
+        ofBeans = codecs.widened(ofBeans, state);
+        return ofBeans;
     }
 
     /** Returns whether states grow with their rows, as collections do. Counters and sums gain only a few bytes. */

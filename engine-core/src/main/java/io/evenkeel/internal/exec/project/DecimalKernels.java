@@ -137,7 +137,7 @@ final class DecimalKernels {
     /** Returns an unscaled value at another scale if that is larger, and otherwise unchanged. */
     private int raised(int unscaled, int scale, int wanted) {
         int factor = program.map(scale, wanted, (from, to) -> to <= from ? 1 : powerOfTen(to - from));
-        return program.mapUnless(unscaled, factor, 1, DecimalKernels::product);
+        return program.mapUnless(unscaled, factor, 1, (word, power) -> power == 1 ? word : product(word, power));
     }
 
     private Logical divide(Logical dividend, Logical divisor, int scale, RoundingMode mode) {

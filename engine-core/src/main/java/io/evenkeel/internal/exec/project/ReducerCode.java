@@ -94,6 +94,12 @@ final class ReducerCode {
             method.visitVarInsn(Opcodes.LLOAD, variable(apply.left()));
             method.visitVarInsn(Opcodes.LLOAD, variable(apply.right()));
             method.visitMethodInsn(Opcodes.INVOKEINTERFACE, OPERATION.getInternalName(), "applyAsLong", "(JJ)J", true);
+        } else if (instruction instanceof VectorProgram.Require bounds) {
+            method.visitVarInsn(Opcodes.LLOAD, variable(bounds.register()));
+            method.visitLdcInsn(bounds.min());
+            method.visitLdcInsn(bounds.max());
+            method.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, Type.getInternalName(VectorProgram.class), "within", "(JJJ)J", false);
         } else if (instruction instanceof VectorProgram.Load load && words.contains(load.column() % firstValueColumn)) {
             address(
                     method,

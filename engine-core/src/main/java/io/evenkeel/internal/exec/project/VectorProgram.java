@@ -30,6 +30,8 @@ final class VectorProgram {
 
     record Constant(long word) implements Instruction {}
 
+    record Require(int register, long min, long max) implements Instruction {}
+
     record Apply(int left, int right, LongBinaryOperator operation) implements Instruction {}
 
     private final List<Step> steps = new ArrayList<>();
@@ -47,6 +49,7 @@ final class VectorProgram {
         return steps.size() - 1;
     }
 
+    @CanIgnoreReturnValue
     private int add(Instruction instruction, Step step) {
         instructions.add(instruction);
         return add(step);
@@ -116,10 +119,19 @@ final class VectorProgram {
 
     /** Ends the evaluation unless all words of a register are between two bounds, inclusive. */
     void require(int register, long min, long max) {
-        map(register, register, (word, unused) -> {
-            NotVectorizableException.unless(word >= min && word <= max);
-            return 0;
-        });
+        Vector own = new Vector();
+        LongBinaryOperator check = (word, unused) -> within(word, min, max);
+        add(
+                new Require(register, min, max),
+                (earlier, count) -> apply(earlier[register], earlier[register], check, count, own));
+    }
+
+    /** Returns a word, or ends the evaluation if it is out of bounds. */
+    static long within(long word, long min, long max) {
+        if (word < min || word > max) {
+            throw new NotVectorizableException();
+        }
+        return word;
     }
 
     /** Returns the number of registers. */

@@ -16,7 +16,7 @@ final class StateSizesTest {
         GroupedAccumulator<Object, Object> states =
                 new GroupedObjects<>(new ObjectCombiner<Object, Object>(value -> value, (a, b) -> a, (a, b) -> a));
         states.resize(GROUPS);
-        StateSizes sizes = new StateSizes(states, CODECS.tagged());
+        StateSizes sizes = new StateSizes(states, CODECS);
         for (int group = 0; group < GROUPS; group++) {
             states.create(group, group % period == phase ? "x".repeat(LARGE) : "");
             sizes.update(group, 0);

@@ -1,0 +1,81 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.ConstantClasses;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}. Confined to one thread. */
+final class ConstantLookups {
+    private final ExecutionPath path;
+    private final ExpressionBuilder expressions;
+
+    ConstantLookups(ExecutionPath path, ExpressionBuilder expressions) {
+        this.path = path;
+        this.expressions = expressions;
+    }
+
+    /** Returns whether a value is such a constant. */
+    static boolean isTable(Value value) {
+        return value instanceof Value.Captured && ConstantClasses.isHolder(value.type());
+    }
+
+    /** Interprets a call whose first argument {@link #isTable}; returns null if it is no lookup of immutable values. */
+    @Nullable
+    Value call(Method method, List<Value> arguments) {
+        Object table = ((Value.Captured) arguments.get(0)).object();
+        if (Modifier.isStatic(method.getModifiers()) || !ClassFiles.isJdk(method.getDeclaringClass())) {
+            return null;
+        }
+        return switch (method.getName()) {
+            case "contains" ->
+                expressions.invocation(ExpressionBuilder.method(Collection.class, "contains", Object.class), arguments);
+            case "containsKey" -> containsKey(arguments);
+            case "get", "getOrDefault" ->
+                table instanceof Map<?, ?> map
+                        ? valueOf(map, arguments)
+                        : oneOf((List<?>) table, ExpressionBuilder.method(List.class, "get", int.class), arguments);
+            default -> null;
+        };
+    }
+
+    private @Nullable Value containsKey(List<Value> arguments) {
+        return expressions.invocation(
+                ExpressionBuilder.method(Map.class, "containsKey", Object.class), arguments.subList(0, 2));
+    }
+
+    /** An expression is never null, so a missing key takes another path unless there is a constant for it. */
+    private @Nullable Value valueOf(Map<?, ?> map, List<Value> arguments) {
+        Value otherwise = arguments.size() > 2 ? arguments.get(2) : Value.Special.NULL;
+        if (otherwise instanceof Value.Captured constant) {
+            return oneOf(
+                    Stream.concat(map.values().stream(), Stream.of(constant.object()))
+                            .toList(),
+                    ExpressionBuilder.method(Map.class, "getOrDefault", Object.class, Object.class),
+                    arguments);
+        }
+        Value isPresent = containsKey(arguments);
+        if (isPresent == null) {
+            return null;
+        }
+        return path.holds(isPresent, sign -> sign != 0)
+                ? oneOf(map.values(), ExpressionBuilder.method(Map.class, "get", Object.class), arguments.subList(0, 2))
+                : otherwise;
+    }
+
+    /** Returns a call that yields one of some values, if all have the same immutable class. */
+    private @Nullable Value oneOf(Collection<?> values, Method method, List<Value> arguments) {
+        List<Class<?>> types = values.stream()
+                .<Class<?>>map(value -> value == null ? Object.class : value.getClass())
+                .distinct()
+                .toList();
+        return types.size() == 1 && JdkCalls.isImmutable(types.get(0))
+                ? expressions.expression(ExpressionBuilder.nameOf(method), method, arguments, types.get(0))
+                : null;
+    }
+}
