@@ -127,8 +127,13 @@ public final class StructuralHash {
         long hash = START ^ length;
         int end = offset + length;
         int position = offset;
-        for (; end - position >= Integer.BYTES; position += Integer.BYTES) {
+        for (; end - position >= Long.BYTES; position += Long.BYTES) {
+            long word = (long) LONGS.get(chars, position);
+            hash = step(step(hash, charsOf((int) (word >>> Integer.SIZE))), charsOf((int) word));
+        }
+        if (end - position >= Integer.BYTES) {
             hash = step(hash, charsOf((int) INTS.get(chars, position)));
+            position += Integer.BYTES;
         }
         if (position == end) {
             return finish(hash);

@@ -143,7 +143,7 @@ final class PackedKeys {
         for (int word = 0; !isShort && word < packed.length; word++) {
             hash = hash(hash, packed[word][0]);
         }
-        return probe(hash, 0, isShort, adds);
+        return probe(hash, hash >>> HashSlots.shift(slots), 0, isShort, adds);
     }
 
     /** Unpacks one column of the keys of some groups. */
@@ -269,8 +269,9 @@ final class PackedKeys {
         for (int from = 0; from < count; from += HashSlots.MAX_FETCHED) {
             int to = Math.min(count, from + HashSlots.MAX_FETCHED);
             touched = HashSlots.fetch(slots, hashes, from, to);
+            HashSlots.seek(slots, hashes, from, to, groups);
             if (!isShort) {
-                touched = fetchKeys(from, to);
+                touched = fetchKeys(from, to, groups);
             }
             lookUp(from, to, groups, isShort, adds);
         }
@@ -299,27 +300,24 @@ final class PackedKeys {
     }
 
     /** Prefetches the key that each row is compared with first. */
-    private long fetchKeys(int from, int to) {
-        int shift = HashSlots.shift(slots);
+    private long fetchKeys(int from, int to, int[] candidates) {
         long[] first = keys[0];
         long all = 0;
         for (int row = from; row < to; row++) {
-            long slot = slots[hashes[row] >>> shift];
-            int differing = HashSlots.hash(slot) ^ hashes[row];
-            all += first[(((int) slot - 1) | ((differing | -differing) >> (Integer.SIZE - 1))) & (first.length - 1)];
+            all += first[((int) slots[candidates[row]] - 1) & (first.length - 1)];
         }
         return all;
     }
 
     private void lookUp(int from, int to, int[] groups, boolean isShort, boolean adds) {
         for (int row = from; row < to; row++) {
-            groups[row] = probe(hashes[row], row, isShort, adds);
+            groups[row] = probe(hashes[row], groups[row], row, isShort, adds);
         }
     }
 
-    private int probe(int hash, int row, boolean isShort, boolean adds) {
+    private int probe(int hash, int start, int row, boolean isShort, boolean adds) {
         long[] table = slots;
-        int at = hash >>> HashSlots.shift(table);
+        int at = start;
         long slot = table[at];
         while (slot != 0 && !(HashSlots.hash(slot) == hash && (isShort || isKey((int) slot - 1, row)))) {
             at = (at + 1) & (table.length - 1);

@@ -421,6 +421,11 @@ public final class Dictionary {
         return bytes;
     }
 
+    /** Returns the offsets of the entries for a loop that reads many; valid until the next one is added. */
+    int[] offsets() {
+        return offsets;
+    }
+
     public int start(int id) {
         return offsets[id];
     }

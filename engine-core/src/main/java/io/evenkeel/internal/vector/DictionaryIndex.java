@@ -1,6 +1,5 @@
 package io.evenkeel.internal.vector;
 
-import io.evenkeel.internal.codec.StructuralHash;
 import java.util.Arrays;
 
 /**
@@ -78,11 +77,14 @@ final class DictionaryIndex {
             findHomes(size);
             touched = slots.length >= MIN_PREFETCHED_WORDS ? prefetchSlots(size) : 0;
             if (hasLongEntries) {
-                lookUpLong(from, ids, first, size, adds, into);
-                continue;
+                skipOtherKeys(size);
+                touched = slots.length >= MIN_PREFETCHED_WORDS ? prefetchEntries(size) : 0;
             }
             for (int start = 0; start < size; start += Long.SIZE) {
-                long pending = matchAtHomes(ids, first, start, Math.min(size, start + Long.SIZE), into);
+                int end = Math.min(size, start + Long.SIZE);
+                long pending = hasLongEntries
+                        ? matchLong(from, ids, first, start, end, into)
+                        : matchAtHomes(ids, first, start, end, into);
                 probePending(from, ids, first, start, pending, adds, into);
             }
         }
@@ -91,13 +93,13 @@ final class DictionaryIndex {
     /** Returns the id here of one entry of another dictionary, and adds the entry if it is absent. */
     int add(Dictionary from, int id) {
         reserve(1);
-        loadKey(from, id, 0);
+        loadKey(from, id);
         return lookUp(0, home(slots, keys[0], keys[1]), from, id, true);
     }
 
     /** Returns the id here of one entry of another dictionary, or {@link #MISSING}. */
     int find(Dictionary from, int id) {
-        loadKey(from, id, 0);
+        loadKey(from, id);
         return lookUp(0, home(slots, keys[0], keys[1]), from, id, false);
     }
 
@@ -105,7 +107,7 @@ final class DictionaryIndex {
     int internLast() {
         int last = dictionary.size() - 1;
         reserve(0);
-        loadKey(dictionary, last, 0);
+        loadKey(dictionary, last);
         int at = probe(0, home(slots, keys[0], keys[1]), dictionary, last);
         if (slots[at + 1] == 0) {
             fill(at, 0, last);
@@ -116,31 +118,47 @@ final class DictionaryIndex {
     }
 
     private boolean loadKeys(Dictionary from, long[] ids, int first, int size) {
+        byte[] bytes = from.array();
+        int[] offsets = from.offsets();
+        long[] into = keys;
         int longEntries = 0;
         for (int i = 0; i < size; i++) {
-            longEntries += loadKey(from, (int) ids[first + i], 2 * i) ? 0 : 1;
+            int id = (int) ids[first + i];
+            int start = offsets[id];
+            int length = offsets[id + 1] - start;
+            if (length > MAX_INLINE_BYTES) {
+                loadLong(bytes, start, length, into, 2 * i);
+                longEntries++;
+            } else {
+                loadShort(bytes, start, length, into, 2 * i);
+            }
         }
         return longEntries > size / 2;
     }
 
-    /** Computes the two words of an entry, and returns whether it is short. */
-    private boolean loadKey(Dictionary from, int id, int key) {
-        byte[] bytes = from.array();
-        int start = from.start(id);
-        int length = from.length(id);
-        if (length > MAX_INLINE_BYTES) {
-            keys[key] = StructuralHash.hashBytes(bytes, start, length) << Integer.SIZE | length;
-            keys[key + 1] = LONG_ENTRY;
-            return false;
-        } else if (start > bytes.length - 2 * Long.BYTES) {
+    /** Computes the two words of a single entry. */
+    private void loadKey(Dictionary from, int id) {
+        if (from.length(id) > MAX_INLINE_BYTES) {
+            loadLong(from.array(), from.start(id), from.length(id), keys, 0);
+        } else {
+            loadShort(from.array(), from.start(id), from.length(id), keys, 0);
+        }
+    }
+
+    private static void loadLong(byte[] bytes, int start, int length, long[] into, int at) {
+        into[at] = Words.hash(bytes, start, length) << Integer.SIZE | length;
+        into[at + 1] = LONG_ENTRY;
+    }
+
+    private static void loadShort(byte[] bytes, int start, int length, long[] into, int at) {
+        if (start > bytes.length - 2 * Long.BYTES) {
             bytes = Arrays.copyOfRange(bytes, start, start + 2 * Long.BYTES);
             start = 0;
         }
         int inFirst = Math.min(length, Long.BYTES);
-        keys[key] = Words.get(bytes, start) & lowBytes(inFirst);
-        keys[key + 1] = (Words.get(bytes, start + Long.BYTES) & lowBytes(length - inFirst)) << Integer.SIZE
+        into[at] = Words.get(bytes, start) & lowBytes(inFirst);
+        into[at + 1] = (Words.get(bytes, start + Long.BYTES) & lowBytes(length - inFirst)) << Integer.SIZE
                 | (long) length << ID_BITS;
-        return true;
     }
 
     /** Returns a mask of 0 to 8 bytes. It shifts twice, because a shift by 64 would be one by 0. */
@@ -173,27 +191,53 @@ final class DictionaryIndex {
         return all;
     }
 
-    /** Looks up a chunk of mostly long entries, whose bytes are a second cache miss. */
-    private void lookUpLong(Dictionary from, long[] ids, int first, int size, boolean adds, long[] into) {
-        if (slots.length >= MIN_PREFETCHED_WORDS) {
-            skipOtherKeys(size);
-            touched = prefetchEntries(size);
+    /** Works like {@link #matchAtHomes} for long entries. */
+    private long matchLong(Dictionary from, long[] ids, int first, int start, int end, long[] into) {
+        long[] table = slots;
+        long[] words = keys;
+        int[] candidates = homes;
+        byte[] own = dictionary.array();
+        byte[] other = from.array();
+        int[] offsets = from.offsets();
+        long pending = 0;
+        for (int i = start; i < end; i++) {
+            long slot = table[candidates[i] + 1];
+            into[first + i] = slot & ID_MASK;
+            if ((slot & words[2 * i + 1] & LONG_ENTRY) != LONG_ENTRY
+                    || table[candidates[i]] != words[2 * i]
+                    || !Words.areEqual(own, (int) (slot >>> Integer.SIZE), other, offsets[(int) ids[first + i]], (int)
+                            words[2 * i])) {
+                pending |= 1L << (i - start);
+            }
         }
-        for (int i = 0; i < size; i++) {
-            into[first + i] = lookUp(2 * i, homes[i], from, (int) ids[first + i], adds);
-        }
+        return pending;
     }
 
     /** Moves each home to the first slot that is empty or has the entry's first word. */
     private void skipOtherKeys(int size) {
         long[] table = slots;
-        for (int i = 0; i < size; i++) {
-            int at = homes[i];
-            while (table[at] != keys[2 * i] && table[at + 1] != 0) {
-                at = (at + 2) & (table.length - 1);
+        for (int start = 0; start < size; start += Long.SIZE) {
+            long pending = 0;
+            for (int i = start; i < Math.min(size, start + Long.SIZE); i++) {
+                pending |= isOther(table, homes[i], keys[2 * i]) << (i - start);
             }
-            homes[i] = at;
+            while (pending != 0) {
+                long next = 0;
+                for (; pending != 0; pending &= pending - 1) {
+                    int bit = Long.numberOfTrailingZeros(pending);
+                    int i = start + bit;
+                    int at = (homes[i] + 2) & (table.length - 1);
+                    homes[i] = at;
+                    next |= isOther(table, at, keys[2 * i]) << bit;
+                }
+                pending = next;
+            }
         }
+    }
+
+    private static long isOther(long[] table, int at, long first) {
+        long differing = table[at] ^ first;
+        return ((differing | -differing) & -(table[at + 1] & ID_MASK)) >>> (Long.SIZE - 1);
     }
 
     private long prefetchEntries(int size) {

@@ -41,17 +41,63 @@ public final class HashSlots {
             return slots;
         }
         long[] larger = new long[2 * roundedUp(entries)];
-        int shift = shift(larger);
-        for (long slot : slots) {
-            if (slot != 0) {
-                int at = hash(slot) >>> shift;
-                while (larger[at] != 0) {
-                    at = (at + 1) & (larger.length - 1);
-                }
-                larger[at] = slot;
-            }
+        long[] used = new long[Math.min(slots.length, MAX_FETCHED)];
+        for (int from = 0; from < slots.length; from += used.length) {
+            insert(used, collect(slots, from, used), larger);
         }
         return larger;
+    }
+
+    /** Copies the used slots of a range, and returns their number. Whether a slot is used could not be predicted. */
+    private static int collect(long[] slots, int from, long[] into) {
+        int count = 0;
+        for (int i = 0; i < into.length; i++) {
+            long slot = slots[from + i];
+            into[count] = slot;
+            count += -(int) slot >>> (Integer.SIZE - 1);
+        }
+        return count;
+    }
+
+    private static void insert(long[] used, int count, long[] table) {
+        int shift = shift(table);
+        for (int i = 0; i < count; i++) {
+            int at = hash(used[i]) >>> shift;
+            while (table[at] != 0) {
+                at = (at + 1) & (table.length - 1);
+            }
+            table[at] = used[i];
+        }
+    }
+
+    /** Finds for each of some hashes the first slot that is empty or has that hash. Adding entries moves it only forward. */
+    public static void seek(long[] slots, int[] hashes, int from, int to, int[] into) {
+        int shift = shift(slots);
+        for (int start = from; start < to; start += Long.SIZE) {
+            long pending = 0;
+            for (int i = start; i < Math.min(to, start + Long.SIZE); i++) {
+                int at = hashes[i] >>> shift;
+                long isOther = isOther(slots[at & (slots.length - 1)], hashes[i]);
+                into[i] = at;
+                pending |= isOther << (i - start);
+            }
+            while (pending != 0) {
+                long next = 0;
+                for (; pending != 0; pending &= pending - 1) {
+                    int bit = Long.numberOfTrailingZeros(pending);
+                    int i = start + bit;
+                    int at = (into[i] + 1) & (slots.length - 1);
+                    into[i] = at;
+                    next |= isOther(slots[at], hashes[i]) << bit;
+                }
+                pending = next;
+            }
+        }
+    }
+
+    private static long isOther(long slot, int hash) {
+        int differing = hash(slot) ^ hash;
+        return ((differing | -differing) & -(int) slot) >>> (Integer.SIZE - 1);
     }
 
     /** Prefetches the first slots of some hashes, so that the cache misses overlap. The result is meaningless. */

@@ -6,6 +6,7 @@ import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.CountingSort;
 import io.evenkeel.internal.vector.RowContainer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -103,19 +104,13 @@ final class GroupedValues {
             next[group] = starts[rank];
         }
         rows = new int[size];
-        scatter(groups, next, rows);
+        CountingSort.placeInChunks(groups, size, next, 0, rows);
         groups = new int[0];
     }
 
     private static void count(int[] groups, int size, int[] counts) {
         for (int row = 0; row < size; row++) {
             counts[groups[row]]++;
-        }
-    }
-
-    private static void scatter(int[] groups, int[] next, int[] rows) {
-        for (int row = 0; row < rows.length; row++) {
-            rows[next[groups[row]]++] = row;
         }
     }
 

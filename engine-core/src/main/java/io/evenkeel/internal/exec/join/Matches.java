@@ -10,6 +10,8 @@ final class Matches {
     /** The group id of a probe row that is emitted neither as matched nor as unmatched. It is even, unlike {@code NONE}. */
     static final int SKIP = -2;
 
+    private static final int MAX_CACHED_GROUPS = 1 << 15;
+
     /** The output rows of a probe row. */
     enum Emit {
         /** One for each matching build row. */
@@ -36,6 +38,9 @@ final class Matches {
 
     private int emitted;
 
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private int prefetched;
+
     Matches(int[] starts, int capacity) {
         this.starts = starts;
         this.probePositions = new int[capacity];
@@ -54,6 +59,16 @@ final class Matches {
         emit = rows;
         next = from;
         emitted = 0;
+        prefetched = starts.length > MAX_CACHED_GROUPS && !emitsAtMostOnce() ? prefetch(from, to) : 0;
+    }
+
+    /** The cache misses overlap here, which they cannot in {@link #expand}. The result is meaningless. */
+    private int prefetch(int from, int to) {
+        int sum = 0;
+        for (int row = from; row < to; row++) {
+            sum += starts[Math.max(0, groups[row])];
+        }
+        return sum;
     }
 
     /** Finds at most {@code limit} more output rows and returns their number, which is 0 at the end. */
