@@ -7,6 +7,8 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.HashSlots;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ final class StateSizes {
     private long initialBytes;
 
     private long grownBytes;
+
+    /** Collections are expected to grow, which takes long to show if there are many groups. */
+    private boolean hasCollections;
 
     private static final class Total {
         long groups;
@@ -100,6 +105,7 @@ final class StateSizes {
         encoded.reset();
         Object state = states.heldObjects(group);
         codecOf(state).write(state, encoded);
+        hasCollections |= state instanceof Collection<?> || state instanceof Map<?, ?>;
         if (lengths[group] > 0) {
             grownBytes += (long) encoded.position() - lengths[group];
         } else {
@@ -123,7 +129,7 @@ final class StateSizes {
 
     /** Returns whether states grow with their rows, as collections do. Counters and sums gain only a few bytes. */
     boolean areGrowing() {
-        return grownBytes > initialBytes / 2;
+        return hasCollections || grownBytes > initialBytes / 2;
     }
 
     /** Returns the estimate for a table with this many groups. */

@@ -3,6 +3,9 @@ package io.evenkeel.internal.exec.aggregate;
 import static io.evenkeel.internal.spill.TestBatches.CODECS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +27,17 @@ final class StateSizesTest {
 
         long encoded = (long) LARGE * GROUPS / period;
         assertThat(sizes.bytes(GROUPS)).isBetween(2 * encoded, 6 * encoded);
+    }
+
+    @Test
+    void aCollectionIsExpectedToGrowFromItsFirstValue() throws Exception {
+        for (Object state : List.of(new HashSet<>(List.of(1)), new long[] {1})) {
+            GroupedAccumulator<Object, Object> states = new GroupedObjects<>(AggregationScene.COLLECTING);
+            states.resize(1);
+            states.put(0, state);
+            StateSizes sizes = new StateSizes(states, CODECS);
+            sizes.update(0, 0);
+            assertThat(sizes.areGrowing()).isEqualTo(state instanceof HashSet);
+        }
     }
 }
