@@ -26,7 +26,14 @@ import org.apache.parquet.schema.MessageType;
 final class ParquetRowWriter<R> implements RowWriter<R> {
     private static final int MAX_ROWS_BETWEEN_CHECKS = 1 << 10;
 
+    /** The limit for the open pages of all columns together, in which a value takes several times its encoded length. */
+    private static final int MAX_OPEN_VALUES = 1 << 19;
+
+    /** Fewer values would take less memory than the header and statistics of their page. */
+    private static final int MIN_PAGE_ROWS = 1 << 9;
+
     private final StreamOutput output;
+    private final int pageRows;
     private final ParquetFileWriter file;
     private final RecordWriting fields;
     private final WriteTypes types;
@@ -63,6 +70,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
                 });
         this.rowGroupBytes = rowGroupBytes;
         this.columns = schema.getColumns();
+        this.pageRows = Math.max(MIN_PAGE_ROWS, Math.min(ChunkWriter.PAGE_ROWS, MAX_OPEN_VALUES / columns.size()));
         this.values = fields.properties().stream().map(FieldValues::new).toList();
         this.file = new ParquetFileWriter(
                 output,
@@ -152,7 +160,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         long bytes = 0;
         for (int i = 0; i < chunks.size(); i++) {
             ChunkWriter chunk = chunks.get(i);
-            if (groupRows % ChunkWriter.PAGE_ROWS == 0 || chunk.pageBytes() >= ChunkWriter.PAGE_BYTES) {
+            if (groupRows % pageRows == 0 || chunk.pageBytes() >= ChunkWriter.PAGE_BYTES) {
                 chunk.finishPage(columns.get(i), compressor);
             }
             bytes += chunk.bytes();
@@ -163,7 +171,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
             bytes = 0;
         }
         long fitting = Math.min(ChunkWriter.PAGE_BYTES, rowGroupBytes - bytes) / 2 / rowBytes;
-        long leftInPage = ChunkWriter.PAGE_ROWS - (rows - rowGroupStart) % ChunkWriter.PAGE_ROWS;
+        long leftInPage = pageRows - (rows - rowGroupStart) % pageRows;
         nextCheck =
                 rows + Math.min(leftInPage, Math.max(1, Math.min(fitting, Math.min(rows, MAX_ROWS_BETWEEN_CHECKS))));
     }
