@@ -25,6 +25,9 @@ final class ColumnKeys {
 
     private static final int MAX_MEMOIZED_KEYS = 1 << 16;
 
+    /** The limit for the new keys of one range of rows. */
+    private static final long MAX_KEY_BYTES = 2L * Batch.MAX_BYTES;
+
     private final RowWork described;
 
     /** Determines the key type, and takes keys that exist as objects. */
@@ -128,7 +131,7 @@ final class ColumnKeys {
         }
     }
 
-    private Batch gather(ColumnRows rows, RowValues values) throws Exception {
+    private @Nullable Batch gather(ColumnRows rows, RowValues values) throws Exception {
         if (!builder.hasRowType()) {
             builder.widen(key(rows, values));
         }
@@ -138,6 +141,10 @@ final class ColumnKeys {
         }
         for (; position < values.size(); position++) {
             builder.add(key(rows, values));
+            if (builder.bytes() > MAX_KEY_BYTES) {
+                hasHugeKeys = true;
+                return null;
+            }
         }
         return builder.build();
     }
@@ -177,7 +184,7 @@ final class ColumnKeys {
                 Object key = values.key(position);
                 memoize(memo, key);
                 memoizedBytes += scratch.position();
-                if (memoizedBytes > 2L * Batch.MAX_BYTES) {
+                if (memoizedBytes > MAX_KEY_BYTES) {
                     hasHugeKeys = true;
                     memo = null;
                     return null;
