@@ -7,9 +7,13 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.testing.Seeds;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Ids against a hash map, for values on both sides of the length that the index stores inline. */
@@ -89,5 +93,40 @@ final class DistinctValuesTest {
             expected.forEach(
                     (value, id) -> assertThat(distinct.dictionary().decode(id)).isEqualTo(value));
         });
+    }
+
+    @Test
+    void everyByteOfALongValueIsHashedAndCompared() {
+        for (int length = Long.BYTES; length < 150; length++) {
+            byte[] zeros = new byte[length];
+            for (int changed = 0; changed < length + 2; changed++) {
+                byte[] other = new byte[length + 2];
+                other[changed] = 1;
+                boolean isOutside = changed == 0 || changed > length;
+                assertThat(Words.areEqual(zeros, 0, other, 1, length)).isEqualTo(isOutside);
+                assertThat(Words.hash(zeros, 0, length) == Words.hash(other, 1, length))
+                        .isEqualTo(isOutside);
+            }
+        }
+    }
+
+    /** So many values have some equal hashes. */
+    @Test
+    void longValuesAreFoundAgainInALargeIndex() {
+        DistinctValues distinct = new DistinctValues(strings);
+        for (boolean adds : List.of(true, false)) {
+            for (int first = 0; first < 300_000; first += 3_000) {
+                Dictionary from = Dictionary.flat(strings, 2, 0);
+                long[] ids = IntStream.range(first, first + 3_000)
+                        .mapToLong(value -> from.add("https://shop.example/" + value))
+                        .toArray();
+                assertThat(Arrays.copyOf(
+                                distinct.ids(column(from, ids), ids.length, adds)
+                                        .words(ids.length),
+                                ids.length))
+                        .isEqualTo(LongStream.rangeClosed(first + 1L, first + 3_000L)
+                                .toArray());
+            }
+        }
     }
 }

@@ -1,0 +1,66 @@
+package io.evenkeel.internal.exec.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Lookups in constant collections are memoised within a vectorised function. */
+@SuppressWarnings("NullAway") // lookups may return null
+final class VectorizedLookupsTest {
+    private static final Map<String, BigDecimal> RATES =
+            Map.of("c0", new BigDecimal("0.19"), "c1", new BigDecimal("0.2"));
+    private static final List<String> NAMES = List.of("none", "one", "two");
+
+    private record Sale(String country, int kind, BigDecimal price) {}
+
+    private static final List<Sale> SALES = IntStream.range(0, 2_000)
+            .mapToObj(row -> new Sale("c" + row % 4, row % 3, BigDecimal.valueOf(row, 2)))
+            .toList();
+
+    /** Freezing gives equal strings one dictionary entry, as a scan does. */
+    private static boolean isVectorized(SerializableFunction<Sale, ?> function) throws Exception {
+        BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+        SALES.forEach(builder::add);
+        Batch batch = builder.build();
+        batch.freeze();
+        return TestColumns.isVectorized(SALES, new BatchView(batch.rowType()).of(batch), function);
+    }
+
+    @Test
+    void resultsAreThoseOfTheCollections() throws Exception {
+        Map<Integer, Long> weights = Map.of(1, 5L);
+        Set<Number> kinds = Set.of(1L, 2);
+        List<SerializableFunction<Sale, ?>> functions = List.of(
+                sale -> sale.price().multiply(RATES.getOrDefault(sale.country(), BigDecimal.ZERO)),
+                sale -> RATES.getOrDefault(sale.country(), sale.price()).negate(),
+                sale -> RATES.get(sale.country()) == null
+                        ? sale.price()
+                        : sale.price().add(RATES.get(sale.country())),
+                sale -> RATES.containsKey(sale.country()) ? NAMES.get(sale.kind()) + "!" : sale.country(),
+                sale -> sale.price().longValue() * weights.getOrDefault(sale.kind(), 2L),
+                sale -> kinds.contains(sale.kind())
+                        ? "int"
+                        : kinds.contains((long) sale.kind()) ? "long" : sale.country());
+        for (var function : functions) {
+            assertThat(isVectorized(function))
+                    .as("function %d", functions.indexOf(function))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aFailureIsLeftToTheFunction() throws Exception {
+        assertThat(isVectorized(sale -> sale.price().add(RATES.get(sale.country()))))
+                .isFalse();
+        assertThat(isVectorized(sale -> NAMES.get(sale.kind() + 1).length())).isFalse();
+    }
+}
