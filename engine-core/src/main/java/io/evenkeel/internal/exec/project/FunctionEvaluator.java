@@ -24,7 +24,7 @@ final class FunctionEvaluator {
         this.computed = computed;
         if (records.reads().rules().eliminatesCalls()) {
             MemoizedColumns.of(records.form(), computed, this::call).ifPresent(shortcuts::add);
-            if (VectorizedFunction.pays(records.form(), computed)) {
+            if (VectorizedFunction.paysToStore(records.form(), function, computed)) {
                 shortcuts.add(VectorizedFunction.of(
                         records.form(), function, computed.rows().form(), computed.firstColumn()));
             }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.Trace;
@@ -58,7 +59,17 @@ final class VectorizedFunction implements ColumnFunction {
                 form, answers -> LambdaAnalyzer.trace(function, form, answers), resultForm, firstColumn);
     }
 
-    /** Returns whether it is worth trying. A compiled loop over primitives alone is faster than several passes. */
+    /**
+     * Returns whether it is worth trying in place of a loop that stores each result. For primitives, that loop is faster if
+     * the function branches, or may throw as in a division of integers, which the JIT replaces by a multiplication.
+     */
+    static boolean paysToStore(RowForm form, Object function, ComputedColumns computed) {
+        Analysis analysis = LambdaAnalyzer.analyze(function, form);
+        return pays(form, computed)
+                || (computed.types().size() <= MAX_COLUMNS && analysis.isRemovable() && !analysis.branches());
+    }
+
+    /** Returns whether it is worth trying. A loop that consumes primitives as it computes them is faster than several passes. */
     static boolean pays(RowForm form, ComputedColumns computed) {
         return computed.types().size() <= MAX_COLUMNS
                 && (MemoizedFilter.createsObjects(form, computed.used())

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
@@ -449,5 +451,19 @@ final class VectorizedFunctionTest {
                         .takes(rows))
                 .as("needs no new plan for the next batch")
                 .isTrue();
+    }
+
+    @Test
+    void plainArithmeticOnPrimitivesIsVectorized() {
+        RecordLoops rows = TestColumns.columns(List.of(1L)).records();
+        List<SerializableFunction<Long, ?>> functions =
+                List.of(number -> 0.5 / number, number -> 7 / number, number -> number > 1 ? number * 7 : 0);
+
+        assertThat(functions)
+                .map(function -> VectorizedFunction.paysToStore(
+                        rows.form(),
+                        function,
+                        rows.computed(Projections.untyped(function), 1).orElseThrow()))
+                .containsExactly(true, false, false);
     }
 }
