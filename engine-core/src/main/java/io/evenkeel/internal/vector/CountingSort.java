@@ -46,8 +46,9 @@ public final class CountingSort {
     }
 
     /**
-     * Stores the position of each row at {@code next[number + offset]++}. It finds many targets before it stores to any, because a CPU
-     * that does not speculate past a store with an unknown address would have one cache miss after the other.
+     * Stores the position of each row at {@code next[number + offset]++}. It finds many targets before it stores to
+     * any, because a CPU that does not speculate past a store with an unknown address would have one cache miss after
+     * the other.
      */
     public static void placeInChunks(int[] numbers, int count, int[] next, int offset, int[] into) {
         int[] targets = new int[CHUNK];

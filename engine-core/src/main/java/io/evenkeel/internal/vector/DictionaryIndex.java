@@ -213,7 +213,9 @@ final class DictionaryIndex {
         return pending;
     }
 
-    /** Moves each home to the first slot that is empty or has the entry's first word. */
+    /**
+     * Moves each home to the first slot that is empty or has the entry's first word, as {@link HashSlots#seek} does.
+     */
     private void skipOtherKeys(int size) {
         long[] table = slots;
         for (int start = 0; start < size; start += Long.SIZE) {
@@ -235,6 +237,7 @@ final class DictionaryIndex {
         }
     }
 
+    /** Returns 1 if a slot has an entry with another first word, and otherwise 0. */
     private static long isOther(long[] table, int at, long first) {
         long differing = table[at] ^ first;
         return ((differing | -differing) & -(table[at + 1] & ID_MASK)) >>> (Long.SIZE - 1);

@@ -70,7 +70,10 @@ public final class HashSlots {
         }
     }
 
-    /** Finds for each of some hashes the first slot that is empty or has that hash. Adding entries moves it only forward. */
+    /**
+     * Finds for each of some hashes the first slot that is empty or has that hash. Adding entries moves it only
+     * forward. Collisions cannot be predicted, so each round moves all pending hashes by one slot without a branch.
+     */
     public static void seek(long[] slots, int[] hashes, int from, int to, int[] into) {
         int shift = shift(slots);
         for (int start = from; start < to; start += Long.SIZE) {
@@ -95,9 +98,10 @@ public final class HashSlots {
         }
     }
 
+    /** Returns 1 if a slot has an entry with another hash, and otherwise 0. */
     private static long isOther(long slot, int hash) {
         int differing = hash(slot) ^ hash;
-        return ((differing | -differing) & -(int) slot) >>> (Integer.SIZE - 1);
+        return (long) ((differing | -differing) & -(int) slot) >>> (Long.SIZE - 1);
     }
 
     /** Prefetches the first slots of some hashes, so that the cache misses overlap. The result is meaningless. */

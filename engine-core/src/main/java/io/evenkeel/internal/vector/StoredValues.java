@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * The variable-width values of one column of stored rows, each identified by a word. Values that repeat are stored once, in a
- * dictionary of limited size. All others are copied into pages, which are never moved.
+ * The variable-width values of one column of stored rows, each identified by a word. Values that repeat are stored
+ * once, in a dictionary of limited size. All others are copied into pages, which are never moved.
  *
  * <pre>
  * word:  a dictionary id, or  1 | page (21 bits) | offset (21 bits) | length (21 bits; all ones for a page of its own)

@@ -40,7 +40,10 @@ public final class Words {
         return differing == 0;
     }
 
-    /** Returns a hash of at least eight bytes that is valid within a JVM. It takes two words at a time, which may overlap. */
+    /**
+     * Returns a hash of at least eight bytes that is valid within a JVM. It takes two words at a time, which may
+     * overlap.
+     */
     static long hash(byte[] bytes, int start, int length) {
         int last = start + length - Long.BYTES;
         long hash = length;

@@ -26,7 +26,9 @@ import org.apache.parquet.schema.MessageType;
 final class ParquetRowWriter<R> implements RowWriter<R> {
     private static final int MAX_ROWS_BETWEEN_CHECKS = 1 << 10;
 
-    /** The limit for the open pages of all columns together, in which a value takes several times its encoded length. */
+    /**
+     * The limit for the open pages of all columns together, in which a value takes several times its encoded length.
+     */
     private static final int MAX_OPEN_VALUES = 1 << 19;
 
     /** Fewer values would take less memory than the header and statistics of their page. */

@@ -13,8 +13,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states of a reduce function. They become {@link ReducedRows} with the first batch of columns, and objects again for good when a
- * row needs a call of the function. Either way the rows of a group are reduced one by one and in order.
+ * The states of a reduce function. They become {@link ReducedRows} with the first batch of columns, and objects again
+ * for good when a row needs a call of the function. Either way the rows of a group are reduced one by one and in order.
  */
 final class GroupedReduction extends GroupedAccumulator<Object, Object> {
     /** A scan may begin and end with single rows. With more in succession, converting them costs more than it saves. */
@@ -137,7 +137,10 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
         return reduce(new int[] {group}, builder.build()) == 1;
     }
 
-    /** Reduces the first rows of a batch on words, and returns their number. Unless that is all, the states are objects afterwards. */
+    /**
+     * Reduces the first rows of a batch on words, and returns their number. Unless that is all, the states are objects
+     * afterwards.
+     */
     private int reduce(int[] groups, Batch values) {
         ReducedRows current = words;
         if (current == null && objectGroups > 0) {

@@ -54,7 +54,10 @@ final class ReducedRows {
         return size;
     }
 
-    /** Adds values of its type and form to their groups, up to the first that needs a call of the function. Returns their number. */
+    /**
+     * Adds values of its type and form to their groups, up to the first that needs a call of the function. Returns
+     * their number.
+     */
     int add(Batch batch, int[] groups) {
         for (int column : layout.overflows()) {
             if (batch.column(column).dictionary().size() > 1) {

@@ -9,7 +9,10 @@ import io.evenkeel.internal.exec.project.WordRows;
 import io.evenkeel.internal.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
-/** What the accumulators of a reduce function share. It outlives them, as a table renews its states at each flush. Confined to the task's thread. */
+/**
+ * What the accumulators of a reduce function share. It outlives them, as a table renews its states at each flush.
+ * Confined to the task's thread.
+ */
 final class Reduction {
     final ObjectCombiner<Object, Object> combiner;
     final CodecRegistry codecs;

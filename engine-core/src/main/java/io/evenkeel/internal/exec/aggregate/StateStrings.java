@@ -6,8 +6,8 @@ import io.evenkeel.internal.vector.StoredValues;
 import io.evenkeel.internal.vector.Vector;
 
 /**
- * The strings in one word of {@link ReducedRows}. While a batch is reduced, its strings are identified by marked ids. Only those that
- * are in a state afterwards are copied. Confined to the task's thread.
+ * The strings in one word of {@link ReducedRows}. While a batch is reduced, its strings are identified by marked ids.
+ * Only those that are in a state afterwards are copied. Confined to the task's thread.
  */
 final class StateStrings {
     /** Every word of {@link StoredValues} is smaller. */
@@ -36,7 +36,10 @@ final class StateStrings {
         }
     }
 
-    /** Stores the strings that the first rows of a batch have left in the states of their groups, and returns their number. */
+    /**
+     * Stores the strings that the first rows of a batch have left in the states of their groups, and returns their
+     * number.
+     */
     int store(Batch values, int count, int[] groups, long[] states) {
         targets = targets.length < count ? new int[count] : targets;
         long[] ids = kept.open(count);

@@ -25,7 +25,10 @@ final class ValueColumns {
         this.types = BatchBuilder.ofValues(codecs);
     }
 
-    /** Returns the first input in a reused batch that is valid as long as the rows; null if it has to be copied as objects. */
+    /**
+     * Returns the first input in a reused batch that is valid as long as the rows; null if it has to be copied as
+     * objects.
+     */
     @Nullable
     Batch copy(RowValues rows) {
         LateValues late = rows.late(0);

@@ -13,9 +13,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Generates the class of a {@link WordReducer}. Each node of the function's decision tree becomes a static method with the parameters of
- * {@link WordReducer#reduce}, and each register a local variable. The operations are in constant fields, so the JIT inlines them.
- * Confined to one thread.
+ * Generates the class of a {@link WordReducer}. Each node of the function's decision tree becomes a static method with
+ * the parameters of {@link WordReducer#reduce}, and each register a local variable. The operations are in constant
+ * fields, so the JIT inlines them. Confined to one thread.
  */
 final class ReducerCode {
     /** The node of a path that is left to the function. */

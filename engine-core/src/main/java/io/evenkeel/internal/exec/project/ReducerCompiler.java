@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Traces all paths through a reduce function, and compiles them into a {@link WordReducer}. The columns of the state come first, and
- * are followed by those of the value and of the result. Confined to one thread.
+ * Traces all paths through a reduce function, and compiles them into a {@link WordReducer}. The columns of the state
+ * come first, and are followed by those of the value and of the result. Confined to one thread.
  */
 final class ReducerCompiler {
     /** Bounds the time of the analysis. */
@@ -72,7 +72,10 @@ final class ReducerCompiler {
         return Stream.concat(answers.stream(), Stream.of(next)).toList();
     }
 
-    /** A path that no row takes must not run an initialiser. Those of the lambda's class and of the rows' classes run anyway. */
+    /**
+     * A path that no row takes must not run an initialiser. Those of the lambda's class and of the rows' classes run
+     * anyway.
+     */
     private boolean isInitialized(Class<?> type) {
         return SerializedLambdas.isCreatedBy(function, type) || contains(rows.form(), type);
     }

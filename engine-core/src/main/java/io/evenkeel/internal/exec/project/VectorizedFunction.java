@@ -60,8 +60,9 @@ final class VectorizedFunction implements ColumnFunction {
     }
 
     /**
-     * Returns whether it is worth trying in place of a loop that stores each result. For primitives, that loop is faster if
-     * the function branches, or may throw as in a division of integers, which the JIT replaces by a multiplication.
+     * Returns whether it is worth trying in place of a loop that stores each result. For primitives, that loop is
+     * faster if the function branches, or may throw as in a division of integers, which the JIT replaces by a
+     * multiplication.
      */
     static boolean paysToStore(RowForm form, Object function, ComputedColumns computed) {
         Analysis analysis = LambdaAnalyzer.analyze(function, form);
@@ -69,7 +70,10 @@ final class VectorizedFunction implements ColumnFunction {
                 || (computed.types().size() <= MAX_COLUMNS && analysis.isRemovable() && !analysis.branches());
     }
 
-    /** Returns whether it is worth trying. A loop that consumes primitives as it computes them is faster than several passes. */
+    /**
+     * Returns whether it is worth trying. A loop that consumes primitives as it computes them is faster than several
+     * passes.
+     */
     static boolean pays(RowForm form, ComputedColumns computed) {
         return computed.types().size() <= MAX_COLUMNS
                 && (MemoizedFilter.createsObjects(form, computed.used())

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A reduce function that is compiled to work on {@link WordRows}, so that it creates no objects. Each call depends on the last one
- * of its key, so it runs row by row, but with the kernels of a {@link VectorizedFunction}. Stateless.
+ * A reduce function that is compiled to work on {@link WordRows}, so that it creates no objects. Each call depends on
+ * the last one of its key, so it runs row by row, but with the kernels of a {@link VectorizedFunction}. Stateless.
  */
 public abstract class WordReducer {
     private static final ClassScopedCache<Optional<WordReducer>> COMPILED = new ClassScopedCache<>();

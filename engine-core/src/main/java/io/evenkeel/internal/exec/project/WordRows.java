@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The layout of rows that are consecutive words of one array. A row has a word for each column of its {@link BatchView} form, except
- * for those of long decimals, which it cannot hold. The word of a string is 0 for null, and otherwise up to the array's owner. Immutable.
+ * The layout of rows that are consecutive words of one array. A row has a word for each column of its {@link BatchView}
+ * form, except for those of long decimals, which it cannot hold. The word of a string is 0 for null, and otherwise up
+ * to the array's owner. Immutable.
  *
  * @param columns the column of each word
  * @param strings the words that are strings

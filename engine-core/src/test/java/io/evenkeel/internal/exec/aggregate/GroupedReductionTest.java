@@ -93,7 +93,9 @@ final class GroupedReductionTest {
                 .collect(Collectors.toList());
     }
 
-    /** Reduces batches with single rows before and between them, checks the states, and returns whether they are words. */
+    /**
+     * Reduces batches with single rows before and between them, checks the states, and returns whether they are words.
+     */
     private static boolean staysCompiled(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
             throws Exception {
         GroupTable table = new GroupTable(combiner, TestBatches.CODECS);
