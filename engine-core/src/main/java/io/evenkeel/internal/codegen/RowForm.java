@@ -117,6 +117,16 @@ public sealed interface RowForm extends InputShape {
         return all;
     }
 
+    /** Returns whether reading some of its columns creates objects other than records and boxes. */
+    default boolean createsObjects(BitSet read) {
+        if (this instanceof Column column) {
+            return read.get(column.number()) && !column.type().isPrimitive();
+        } else if (this instanceof Logical logical) {
+            return read.get(logical.first());
+        }
+        return parts().stream().anyMatch(part -> part.createsObjects(read));
+    }
+
     /** Returns the type of each column by its number; null for those that are not used. */
     default Class<?>[] types() {
         Class<?>[] all = new Class<?>[columns().length()];

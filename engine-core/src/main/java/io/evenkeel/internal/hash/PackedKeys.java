@@ -257,6 +257,7 @@ final class PackedKeys {
         size = next;
     }
 
+    /** Until a row is probed, its element of {@code groups} is the slot at which the probe starts. */
     private void lookUp(int count, int[] groups, boolean adds) {
         boolean isShort = isShort(packing);
         if (isShort) {

@@ -75,7 +75,7 @@ final class ComparedFields {
      */
     int select(int[] positions, int[] groups, int count, int[] winners, int[] targets) {
         if (size > ObjectSlots.FEW && width > 0) {
-            prefetch(groups, count);
+            prefetched = GroupedAccumulator.prefetchRows(words, width, groups, count);
         }
         int found = 0;
         for (int row = 0; row < count; row++) {
@@ -90,15 +90,6 @@ final class ComparedFields {
             }
         }
         return found;
-    }
-
-    private void prefetch(int[] groups, int count) {
-        long sum = 0;
-        for (int row = 0; row < count; row++) {
-            int at = GroupedAccumulator.id(groups[row]) * width;
-            sum += words[at] + words[at + width - 1];
-        }
-        prefetched = sum;
     }
 
     private int combination(int row, int group) {

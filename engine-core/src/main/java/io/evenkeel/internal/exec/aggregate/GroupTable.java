@@ -39,6 +39,9 @@ public final class GroupTable {
     private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
 
     /** Null unless a state starts as the first value. */
+    private final @Nullable ValueColumns firstValues;
+
+    /** Null unless the combiner is a reduce function that may be compiled. */
     private final @Nullable Reduction reduction;
 
     /** Null until the first key arrives. */
@@ -59,11 +62,14 @@ public final class GroupTable {
     GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, boolean eliminatesCalls) {
         this.combiner = combiner;
         this.codecs = codecs;
-        this.reduction = combiner instanceof ObjectCombiner<Object, Object> own && own.create() instanceof SameValue
-                ? new Reduction(own, codecs)
-                : null;
-        if (reduction != null && (!eliminatesCalls || !reduction.combiner.isReduce() || comparesRanks(combiner))) {
-            reduction.giveUp();
+        if (combiner instanceof ObjectCombiner<Object, Object> own && own.create() instanceof SameValue) {
+            this.firstValues = new ValueColumns(codecs);
+            this.reduction = eliminatesCalls && own.isReduce() && !comparesRanks(own)
+                    ? new Reduction(own, firstValues, codecs)
+                    : null;
+        } else {
+            this.firstValues = null;
+            this.reduction = null;
         }
         this.states = newStates();
         this.sizes = new StateSizes(states, codecs);
@@ -71,7 +77,7 @@ public final class GroupTable {
     }
 
     private GroupedAccumulator<Object, Object> newStates() {
-        return reduction == null || reduction.isCalled() ? newStates(combiner) : new GroupedReduction(reduction);
+        return reduction == null || reduction.hasGivenUp() ? newStates(combiner) : new GroupedReduction(reduction);
     }
 
     private GroupedAccumulator<Object, Object> newStates(Combiner<Object, Object> of) {
@@ -269,7 +275,7 @@ public final class GroupTable {
     /** Returns the states of single rows if they are copies of their columns, as for any reduce function; otherwise null. */
     @Nullable
     Batch singletons(RowValues values) {
-        return reduction == null ? null : reduction.values.copy(values);
+        return firstValues == null ? null : firstValues.copy(values);
     }
 
     /**

@@ -131,4 +131,14 @@ abstract class GroupedAccumulator<V, C> {
     static int id(int group) {
         return group ^ (group >> (Integer.SIZE - 1));
     }
+
+    /** Loads the states of some groups, of {@code width} words each, into the CPU cache. The caller must store the result. */
+    static long prefetchRows(long[] states, int width, int[] groups, int count) {
+        long sum = 0;
+        for (int row = 0; row < count; row++) {
+            int at = id(groups[row]) * width;
+            sum += states[at] + states[at + width - 1];
+        }
+        return sum;
+    }
 }

@@ -73,7 +73,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         LateValues late = rows.late(input);
-        if (words == null && (reduction.isCalled() || !pays(late))) {
+        if (words == null && (reduction.hasGivenUp() || !pays(late))) {
             reduction.giveUp();
             return objects.addAll(groups, rows, input);
         }
@@ -96,18 +96,14 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
 
     /** For primitives alone the JIT eliminates the objects of {@link CombiningLoops}, which copy no values. */
     private static boolean pays(@Nullable LateValues late) {
-        return late != null && late.copied() != null && !isPrimitive(late.copied());
-    }
-
-    private static boolean isPrimitive(RowForm form) {
-        return form instanceof RowForm.Column column
-                ? column.type().isPrimitive()
-                : !(form instanceof RowForm.Logical) && form.parts().stream().allMatch(GroupedReduction::isPrimitive);
+        return late != null
+                && late.copied() != null
+                && late.copied().createsObjects(late.copied().columns());
     }
 
     @Override
     boolean tryMerge(int[] groups, Batch states) throws Exception {
-        if (reduction.isCalled()) {
+        if (reduction.hasGivenUp()) {
             return false;
         }
         mergeAll(groups, states);
@@ -144,7 +140,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
     private int reduce(int[] groups, Batch values) {
         ReducedRows current = words;
         if (current == null && objectGroups > 0) {
-            current = WordRows.supports(values.rowType()) ? fromObjects() : null;
+            current = objectGroups <= MAX_SINGLE_ROWS && WordRows.supports(values.rowType()) ? fromObjects() : null;
             if (current == null) {
                 toObjects();
                 return 0;
@@ -200,12 +196,15 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
 
     private @Nullable ReducedRows fromObjects() {
         ReducedRows all = null;
-        for (int group = 0; group < objectGroups && objectGroups <= MAX_SINGLE_ROWS && (all != null || group == 0); ) {
+        for (int group = 0; group < objectGroups; ) {
             builder.clear();
             while (group < objectGroups && !builder.isFull()) {
                 builder.add(objects.get(group++));
             }
             all = append(all, builder.build());
+            if (all == null) {
+                return null;
+            }
         }
         return all;
     }

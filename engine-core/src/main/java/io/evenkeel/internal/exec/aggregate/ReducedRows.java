@@ -71,7 +71,7 @@ final class ReducedRows {
         }
         strings.forEach(column -> column.mark(values, count));
         if (size > ObjectSlots.FEW) {
-            prefetch(groups, count);
+            prefetched = GroupedAccumulator.prefetchRows(states, width, groups, count);
         }
         int added = reducer.reduceAll(states, groups, values, count, width);
         int most = 0;
@@ -87,15 +87,6 @@ final class ReducedRows {
         for (int row = 0, at = word; row < count; row++, at += width) {
             values[at] = column[row];
         }
-    }
-
-    private void prefetch(int[] groups, int count) {
-        long sum = 0;
-        for (int row = 0; row < count; row++) {
-            int at = GroupedAccumulator.id(groups[row]) * width;
-            sum += states[at] + states[at + width - 1];
-        }
-        prefetched = sum;
     }
 
     private static int countNew(int[] groups, int count) {

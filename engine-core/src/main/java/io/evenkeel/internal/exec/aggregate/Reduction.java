@@ -21,20 +21,20 @@ final class Reduction {
     private @Nullable BatchView view;
 
     /** Whether a row has needed a call of the function. Later ones are likely to need it too. */
-    private boolean isCalled;
+    private boolean hasGivenUp;
 
-    Reduction(ObjectCombiner<Object, Object> combiner, CodecRegistry codecs) {
+    Reduction(ObjectCombiner<Object, Object> combiner, ValueColumns values, CodecRegistry codecs) {
         this.combiner = combiner;
         this.codecs = codecs;
-        this.values = new ValueColumns(codecs);
+        this.values = values;
     }
 
-    boolean isCalled() {
-        return isCalled;
+    boolean hasGivenUp() {
+        return hasGivenUp;
     }
 
     void giveUp() {
-        isCalled = true;
+        hasGivenUp = true;
     }
 
     /** Returns a form that covers a batch of a supported type, and the batches of this type before it. */

@@ -106,8 +106,10 @@ final class ReducerCode {
                     load.column() < firstValueColumn ? STATES : VALUES,
                     words.indexOf(load.column() % firstValueColumn));
             method.visitInsn(Opcodes.LALOAD);
+        } else if (instruction instanceof VectorProgram.Load) {
+            method.visitInsn(Opcodes.LCONST_0);
         } else {
-            method.visitLdcInsn(instruction instanceof VectorProgram.Constant constant ? constant.word() : 0L);
+            method.visitLdcInsn(((VectorProgram.Constant) instruction).word());
         }
     }
 
