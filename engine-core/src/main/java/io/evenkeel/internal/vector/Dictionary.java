@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * form: a string as {@linkplain Utf8Strings UTF-8}, and any other value in the encoding of the dictionary's codec. Its
  * Java object is created when a user function asks for it. Id 0 is null.
  *
- * <p>A dictionary only grows, so an id stays valid for any holder of the dictionary. Equal ids are equal values, but
+ * <p>A dictionary only grows, so an id stays valid until its owner {@linkplain #recycle recycles} it. Equal ids are equal values, but
  * equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em> dictionary has about one
  * entry per row: it is just bytes with offsets, and remembers no objects.
  *

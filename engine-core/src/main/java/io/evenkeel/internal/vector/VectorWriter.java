@@ -32,6 +32,9 @@ public final class VectorWriter {
 
     private static final int MAX_DICTIONARY_BYTES = 1 << 28;
 
+    /** Memory is not reused if it is more than this multiple of what the last batch needed. */
+    private static final int MAX_SLACK = 3;
+
     /** The usage of the vectors. */
     public enum Usage {
         /** Read once, from a source in which values may repeat. */
@@ -79,9 +82,14 @@ public final class VectorWriter {
 
     private void renew(int entries, int length) {
         index = isShared && codec != null ? new DistinctValues(codec) : null;
-        dictionary = index != null
-                ? index.dictionary()
-                : isShared ? Dictionary.of(null) : Dictionary.flat(codec, entries, length);
+        use(
+                index != null
+                        ? index.dictionary()
+                        : isShared ? Dictionary.of(null) : Dictionary.flat(codec, entries, length));
+    }
+
+    private void use(Dictionary empty) {
+        dictionary = empty;
         vector.use(dictionary);
         objects = null;
         rows = 0;
@@ -266,6 +274,20 @@ public final class VectorWriter {
         int length = wasShared ? 0 : Math.min(Batch.MAX_BYTES, dictionary.length());
         renew(wasShared ? 2 : dictionary.size(), length + length / 8);
         return completed;
+    }
+
+    /**
+     * Works like {@link #nextBatch} if nothing reads the previous batch's strings any more. A flat dictionary then passes its memory on, which is still in the CPU cache.
+     */
+    public void recycle(int count) {
+        if (isFlat()
+                && dictionary.size() > 1
+                && dictionary.isUtf8()
+                && dictionary.array().length <= MAX_SLACK * (long) dictionary.length()) {
+            use(dictionary.recycle());
+        } else {
+            nextBatch(count);
+        }
     }
 
     private boolean isMostlyDistinct() {

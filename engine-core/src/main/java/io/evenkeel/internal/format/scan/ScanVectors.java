@@ -124,7 +124,7 @@ final class ScanVectors {
     /** Starts the next batch after one of some rows, and adds the writers whose dictionaries it keeps to a list. */
     void nextBatch(int size, List<VectorWriter> shared) {
         for (VectorWriter writer : writers) {
-            writer.nextBatch(size);
+            writer.recycle(size);
             if (!writer.isFlat()) {
                 shared.add(writer);
             }

@@ -45,7 +45,7 @@ final class LineBatches {
             int taken = sink.acceptAll(new ColumnRows(loops, new Vector[] {strings.vector()}, count, null));
             int done = taken < 0 ? ~taken : taken;
             lines.stepOver(done, starts[done]);
-            strings.nextBatch(count);
+            strings.recycle(count);
             isOff = done < count;
             if (taken < 0) {
                 return false;
