@@ -7,16 +7,22 @@ import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -139,6 +145,53 @@ final class UnnestTest {
             order.items().forEach(item -> lines.add(line(order, item)));
             return lines;
         });
+    }
+
+    @Test
+    void aFunctionWithAtMostOneResultStaysInColumns() throws Exception {
+        Pattern odd = Pattern.compile("c([13])");
+        check(
+                Line.class,
+                true,
+                order -> order.id() % 4 == 0
+                        ? List.of()
+                        : List.of(new Line(order.items().size(), null, null)));
+        check(Line.class, true, order -> {
+            Matcher digit = odd.matcher(Optional.ofNullable(order.coupon()).orElse(""));
+            return digit.matches()
+                    ? Collections.singletonList(new Line(order.id(), digit.group(1), null))
+                    : Collections.emptyList();
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            lines.add(new Line(order.id(), null, null));
+            if (order.id() > 999) {
+                lines.add(new Line(0, null, null));
+            }
+            return lines;
+        });
+    }
+
+    @Test
+    void mapMultiStaysInColumnsToo() throws Exception {
+        List<SerializableBiConsumer<Order, Consumer<Line>>> functions = List.of(
+                (order, lines) -> order.items().forEach(item -> lines.accept(line(order, item))), (order, lines) -> {
+                    if (Objects.nonNull(order.coupon())) {
+                        lines.accept(new Line(order.id(), order.coupon(), null));
+                    }
+                });
+        for (var function : functions) {
+            List<Line> expected = new ArrayList<>();
+            for (Order order : ALL) {
+                function.accept(order, expected::add);
+            }
+            for (Dataset<Order> orders : scans) {
+                assertThat(saved(orders.<Line>mapMulti(function), Line.class, true))
+                        .isEqualTo(expected);
+                assertThat(orders.<Line>mapMulti(function).limit(2_000).collect())
+                        .isEqualTo(expected.subList(0, 2_000));
+            }
+        }
     }
 
     @Test

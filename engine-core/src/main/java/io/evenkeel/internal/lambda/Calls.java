@@ -284,7 +284,9 @@ final class Calls {
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {
-            Value ofOptional = findings.path == null ? OptionalCalls.call(this, target, arguments) : null;
+            Value ofOptional = findings.path == null
+                    ? OptionalCalls.call(this, target, arguments)
+                    : OptionalCalls.onPath(findings.path, target, arguments);
             return ofOptional != null ? ofOptional : jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
             return RowCalls.call(target, arguments, findings, values);

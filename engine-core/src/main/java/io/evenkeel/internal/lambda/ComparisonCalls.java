@@ -205,7 +205,7 @@ final class ComparisonCalls {
         return truth(path.holds(order, condition) && (constant.type() != BigDecimal.class || path.holds(new Other())));
     }
 
-    private static Value truth(boolean value) {
+    static Value truth(boolean value) {
         return new Constant(value ? 1 : 0, boolean.class);
     }
 }

@@ -127,7 +127,7 @@ final class ExecutionPath {
 
     /** Returns whether it follows the state of local objects. In a traversal, they could carry it from one element to the next. */
     boolean tracksObjects() {
-        return expressions != null && traversal == null;
+        return expressions != null && (traversal == null || traversal.isOfNothing());
     }
 
     /** Returns whether the static initialiser of a class has run on this path. Only a trace can ask for that. */

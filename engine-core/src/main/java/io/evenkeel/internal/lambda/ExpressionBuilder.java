@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -59,6 +60,7 @@ final class ExpressionBuilder {
     final EnumOperations enums;
 
     private final ExecutionPath path;
+    private final RegexCalls regexes;
     private final Set<Expression> roots = new LinkedHashSet<>();
 
     /** What was appended to each {@code StringBuilder}. Any other change to one ends the path. */
@@ -66,6 +68,7 @@ final class ExpressionBuilder {
 
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
+        this.regexes = new RegexCalls(path, this);
         this.enums = new EnumOperations(path, this);
     }
 
@@ -144,6 +147,10 @@ final class ExpressionBuilder {
             return ofList(method.getName(), arguments.get(0));
         } else if (owner == String.class && method.getName().equals(Expression.SPLIT)) {
             return split(arguments);
+        } else if (owner == Pattern.class
+                || owner == Matcher.class
+                || (owner == String.class && method.getName().equals("matches"))) {
+            return regexes.call(method, arguments);
         } else if (owner == StringBuilder.class) {
             return ofBuilder(method, arguments);
         } else if (owner == Enum.class) {

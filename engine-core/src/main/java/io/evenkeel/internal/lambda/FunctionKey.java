@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
     /** Immutable classes with value equality that configure a computation. */
     private static final Set<Class<?>> CONSTANTS =
             Set.of(Class.class, Locale.class, MathContext.class, Schema.class, ColumnType.class);
+
+    /** With flags after its start, {@link Pattern#flags} does not tell those that a pattern was compiled with. */
+    private static final Pattern LATER_FLAGS = Pattern.compile("(?s).\\(\\?[-a-zU]*\\)");
 
     /** Returns the key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
@@ -146,6 +150,8 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         return ConstantClasses.isValue(value.getClass())
                 || value instanceof Enum<?>
                 || value instanceof ZoneId
+                || (value instanceof Pattern pattern
+                        && !LATER_FLAGS.matcher(pattern.pattern()).find())
                 || CONSTANTS.contains(value.getClass());
     }
 
@@ -153,6 +159,8 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
     private static Object comparable(@Nullable Object constant) {
         if (constant instanceof URI uri) {
             return List.of(uri, uri.toString()); // URIs are equal although their strings differ in case
+        } else if (constant instanceof Pattern pattern) {
+            return List.of(Pattern.class, pattern.pattern(), pattern.flags());
         }
         return constant == null ? Value.Special.NULL : constant;
     }

@@ -117,6 +117,8 @@ final class ListTraversal {
                 && constant.object() instanceof Collection<?> values
                 && values.isEmpty()) {
             return pair(null);
+        } else if (returned instanceof Container single && single.elements() != Special.UNSET && isOfNothing()) {
+            return pair(single.elements());
         }
         return returned.equals(RESULTS) || returned.equals(COLLECTED) ? pair(added) : null;
     }
@@ -127,6 +129,10 @@ final class ListTraversal {
                 List.of(
                         new Value.Constant(result == null ? 0 : 1, int.class),
                         result == null ? Special.UNREAD : result));
+    }
+
+    boolean isOfNothing() {
+        return list instanceof Traversed.Nothing;
     }
 
     boolean isInLoop() {
@@ -263,7 +269,7 @@ final class ListTraversal {
                 && name.equals("add")
                 && arguments.size() == 2
                 && added == null
-                && (state == State.IN_LOOP || state == State.IN_CALLBACK)) {
+                && (state == State.IN_LOOP || state == State.IN_CALLBACK || isOfNothing())) {
             added = last;
             return new Value.Constant(1, boolean.class);
         }
@@ -275,11 +281,18 @@ final class ListTraversal {
         return switch (ExpressionBuilder.nameOf(method)) {
             case "Collectors.toList" -> TO_LIST;
             case "Collections.emptyList" -> new Value.Captured(List.of());
-            case "Arrays.asList", "List.of" -> takesArray && chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;
+            case "Arrays.asList", "List.of", "Collections.singletonList" ->
+                !takesArray ? singleton(arguments) : chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;
             case "Arrays.stream", "Stream.of" ->
                 takesArray && chooseSplit(arguments.get(0)) ? streamOf(SPLIT_LIST) : null;
             default -> null;
         };
+    }
+
+    private @Nullable Value singleton(List<Value> elements) {
+        return isOfNothing() && elements.size() == 1 && !path.findings.isNullable(elements.get(0))
+                ? new Container(List.class, elements.get(0), null)
+                : null;
     }
 
     private @Nullable Value ofList(Calls calls, String name, Value receiver, Value argument) {

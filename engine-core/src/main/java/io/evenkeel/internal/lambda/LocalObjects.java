@@ -40,7 +40,9 @@ final class LocalObjects {
 
     /** Returns a result in which each tracked bean is replaced by the final values of its fields. */
     Value resolve(Value result) {
-        if (result instanceof Value.Struct struct) {
+        if (result instanceof Value.Container list && contains(list.elements())) {
+            return new Value.Container(list.type(), resolve(list.elements()), list.site());
+        } else if (result instanceof Value.Struct struct) {
             return new Value.Struct(
                     struct.type(), struct.parts().stream().map(this::resolve).toList());
         }

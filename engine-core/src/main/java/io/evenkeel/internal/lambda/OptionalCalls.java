@@ -61,6 +61,30 @@ final class OptionalCalls {
         return calls.values.compute(method.getReturnType(), arguments.toArray(Value[]::new));
     }
 
+    /** Interprets such a method on a path, where it is known whether a value is present. Returns null if it takes a function, or throws. */
+    static @Nullable Value onPath(ExecutionPath path, Method method, List<Value> arguments) {
+        Value first = arguments.isEmpty() ? Value.Special.NULL : arguments.get(0);
+        String name = ExpressionBuilder.nameOf(method);
+        if (first instanceof OptionalOf known) {
+            boolean isPresent = known.value() != Value.Special.NULL;
+            return switch (name) {
+                case "Optional.isPresent" -> ComparisonCalls.truth(isPresent);
+                case "Optional.isEmpty" -> ComparisonCalls.truth(!isPresent);
+                case "Optional.get", "Optional.orElseThrow" -> isPresent ? known.value() : null;
+                case "Optional.orElse" -> isPresent ? known.value() : arguments.get(1);
+                default -> null;
+            };
+        }
+        return switch (name) {
+            case "Objects.isNull" -> ComparisonCalls.truth(path.isNull(first));
+            case "Objects.nonNull" -> ComparisonCalls.truth(!path.isNull(first));
+            case "Optional.empty", "Optional.ofNullable" ->
+                new OptionalOf(path.isNull(first) ? Value.Special.NULL : first);
+            case "Optional.of" -> path.findings.isNullable(first) ? null : new OptionalOf(first);
+            default -> null;
+        };
+    }
+
     private static Value wrap(Calls calls, Value value) {
         calls.findings.inspect(value);
         return calls.values.bounded(new OptionalOf(value));

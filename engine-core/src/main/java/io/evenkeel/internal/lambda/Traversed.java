@@ -15,4 +15,7 @@ public sealed interface Traversed {
         /** The element is null if the array is empty. What precedes the split is left to the other trace, unless the result needs it. */
         ELEMENTS
     }
+
+    /** No list: the function returns at most one result for each row, and reads no element. */
+    record Nothing() implements Traversed {}
 }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
+import io.evenkeel.internal.exec.operator.MapMultiOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
@@ -114,9 +115,10 @@ final class RowWiseReasons {
         } else if (operator instanceof FilterOperator<?> filter) {
             return reason("predicate", filter.predicate(), rows);
         }
-        if (operator instanceof FlatMapOperator) {
+        if (operator instanceof FlatMapOperator || operator instanceof MapMultiOperator) {
             return Optional.of(
-                    "the operator takes one row at a time, unless it unnests a list of a scan or splits a string");
+                    "the operator takes one row at a time, unless it unnests a list of a scan, splits a string"
+                            + " or returns at most one row");
         }
         return operator instanceof NameOperator || operator.acceptsBatches()
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableBiConsumer;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -9,7 +10,9 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +57,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         return new Multiplied<>(input, function, columns);
     }
 
-    private static final class Multiplied<I, O> implements Records<O> {
+    private static final class Multiplied<I, O> implements Records<O>, UnnestSink.RowByRow {
 
         private final Records<I> input;
         private final SerializableBiConsumer<? super I, ? super Consumer<O>> function;
@@ -62,6 +65,8 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
         /** The unconsumed output of the last input row; wrapped, since rows may be null. */
         private final Deque<Optional<O>> pending = new ArrayDeque<>();
+
+        private @Nullable Pushing<O> last;
 
         Multiplied(
                 Records<I> input,
@@ -79,7 +84,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
         @Override
         public boolean tryAdvance(Sink<? super O> sink) throws Exception {
-            Consumer<O> keep = this::keep;
+            Consumer<O> keep = this::buffer;
             while (pending.isEmpty()) {
                 if (!input.tryAdvance(row -> {
                     function.accept(row, keep);
@@ -92,7 +97,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
             return true;
         }
 
-        private void keep(O row) {
+        private void buffer(O row) {
             pending.add(Optional.ofNullable(row));
         }
 
@@ -108,15 +113,31 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                     return false;
                 }
             }
-            Pushing<O> pushing = new Pushing<>(sink, this::keep);
+            Pushing<O> pushing = new Pushing<>(sink, this::buffer);
             Sink<I> each = row -> {
                 function.accept(row, pushing);
                 pushing.rethrow();
                 return !pushing.enough;
             };
-            return columns == null
-                    ? input.forEachRemaining(RowWiseSink.calling(each, function))
-                    : pushColumns(each, columns, RowWiseSink.of(sink));
+            if (columns != null) {
+                return pushColumns(each, columns, RowWiseSink.of(sink));
+            }
+            last = pushing;
+            ColumnSink calling = RowWiseSink.calling(each, function);
+            return input.forEachRemaining(
+                    sink instanceof ColumnSink next && !next.endsInSingleRows()
+                            ? new UnnestSink(new Collecting<I, O>(function), calling, this, new RowPacer(), next)
+                            : calling);
+        }
+
+        @Override
+        public @Nullable Object example() {
+            return last == null ? null : last.example;
+        }
+
+        @Override
+        public void keep(List<?> results) {
+            results.forEach(this::keepAny);
         }
 
         @SuppressWarnings("unchecked") // rows have the user's declared types
@@ -127,7 +148,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
         @SuppressWarnings("unchecked") // the rows have the function's output type
         private void keepAny(Object row) {
-            keep((O) row);
+            buffer((O) row);
         }
 
         @Override
@@ -137,12 +158,31 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         }
     }
 
+    /** The same function in the form that {@code flatMap} takes, in which it is traced. */
+    private record Collecting<I, O>(SerializableBiConsumer<? super I, ? super Consumer<O>> function)
+            implements SerializableFunction<I, List<O>> {
+        @Override
+        public List<O> apply(I row) throws Exception {
+            List<O> results = new ArrayList<>();
+            function.accept(row, new Adding<>(results));
+            return results;
+        }
+    }
+
+    private record Adding<O>(List<O> results) implements Consumer<O> {
+        @Override
+        public void accept(O row) {
+            results.add(row);
+        }
+    }
+
     /** Forwards rows until the sink stops or fails; later rows are buffered, or dropped after a failure. */
     private static final class Pushing<O> implements Consumer<O> {
 
         private final Sink<? super O> sink;
         private final Consumer<O> keep;
         private boolean enough;
+        private @Nullable O example;
         private Optional<Exception> failure = Optional.empty();
 
         Pushing(Sink<? super O> sink, Consumer<O> keep) {
@@ -158,6 +198,9 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
             if (enough) {
                 keep.accept(row);
                 return;
+            }
+            if (example == null) {
+                example = row;
             }
             try {
                 enough = !sink.accept(row);

@@ -14,11 +14,12 @@ import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a {@code flatMap}. If its function only maps and filters the elements of a list that a scan has read
- * into child vectors, or the parts of a string, the results are passed on in batches: see {@link UnnestedRows}. It goes
+ * The input of a {@code flatMap} or {@code mapMulti}. If its function only maps and filters the elements of a list that a scan has read
+ * into child vectors, or the parts of a string, or returns at most one row, the results are passed on in batches: see {@link UnnestedRows}. It goes
  * on row by row once that fails, or the next sink takes the results one at a time. Confined to the task's thread.
  */
 final class UnnestSink implements ColumnSink {
@@ -95,11 +96,18 @@ final class UnnestSink implements ColumnSink {
             return calling.acceptAll(rows);
         }
         int count = steps.find(rows, 0, rows.size(), positions);
-        if (elements.open(rows, positions, count)) {
-            return unnest(rows, elements, count);
+        if (!elements.open(rows, positions, count) && !(elements.hasGivenUp() && tryAlternative(elements))) {
+            return calling.acceptAll(rows);
         }
-        isOff = elements.hasGivenUp();
-        return calling.acceptAll(rows);
+        return unnest(rows, count);
+    }
+
+    /** Returns false if there is none, so that the function has to be called from now on. */
+    private boolean tryAlternative(ElementPairs failed) {
+        source = failed.alternative().orElse(null);
+        unnested = null;
+        isOff = source == null;
+        return !isOff;
     }
 
     private void plan(ColumnRows rows) {
@@ -107,14 +115,15 @@ final class UnnestSink implements ColumnSink {
         unnested = null;
         source = isOff || rows.isMapped() || !rows.reads().rules().eliminatesCalls()
                 ? null
-                : ElementPairs.of(rows, function).orElse(null);
+                : ElementPairs.of(rows, function, componentsRead(rows.reads()));
         filter = source == null ? null : RowFilter.of(rows).orElse(null);
         positions = new int[filter == null ? 0 : Batch.MAX_ROWS];
     }
 
-    private int unnest(ColumnRows rows, ElementPairs elements, int count) throws Exception {
+    private int unnest(ColumnRows rows, int count) throws Exception {
         PushListener listener = rows.pushListener();
         for (int from = 0, to; from < count; from = to) {
+            ElementPairs elements = Objects.requireNonNull(source);
             UnnestedRows pairs = prepare(rows, elements);
             int wanted = Math.min(count - from, Math.max(MIN_PACED_ROWS, listener.rowsAtATime()));
             to = pairs == null ? from : elements.pair(positions, from, from + wanted);
@@ -122,8 +131,10 @@ final class UnnestSink implements ColumnSink {
             boolean wantsMore;
             if (pairs != null && results != null) {
                 wantsMore = emit(results, pairs) && listener.passedInColumns(to - from);
+            } else if (to > from && tryAlternative(elements)) { // the function has given up, rather than one list
+                to = from;
+                continue;
             } else {
-                isOff |= to > from; // the function has given up, rather than one list
                 to = from + 1;
                 wantsMore = call(rows, positions[from] - rows.place(0));
             }

@@ -39,7 +39,7 @@ final class ComputedFilter implements Prefilter.Marker {
     static Optional<Prefilter.Marker> of(ColumnRows rows, SerializablePredicate<Object> filter, int earlier) {
         RecordLoops records = rows.records();
         BitSet read = records.reads().components(filter);
-        if (read == null || FunctionKey.of(filter).isEmpty() || !MemoizedFilter.createsObjects(records.form(), read)) {
+        if (read == null || FunctionKey.of(filter).isEmpty() || !records.form().createsObjects(read)) {
             return Optional.empty();
         }
         return Optional.of(new ComputedFilter(

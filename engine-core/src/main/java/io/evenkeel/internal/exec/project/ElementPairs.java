@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pairs each row of a batch with every element that a {@code flatMap} goes through, or once with none. Confined to the
  * task's thread.
  */
-public abstract sealed class ElementPairs permits ListPairs, SplitPairs {
+public abstract sealed class ElementPairs permits ListPairs, SplitPairs, SinglePairs {
     /** The position of the row of each of the last pairs. */
     final int[] parents = new int[Batch.MAX_ROWS];
 
@@ -23,19 +24,27 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs {
 
     ElementPairs() {}
 
-    /** Chooses the first list that a function reads of rows like these, or else expects it to split a string. */
-    public static Optional<ElementPairs> of(ColumnRows rows, SerializableFunction<?, ?> function) {
+    /**
+     * Chooses the first list that a function reads of rows like these, or else expects it to split a string if it reads one.
+     *
+     * @param columns those that it reads; null for all
+     */
+    public static ElementPairs of(ColumnRows rows, SerializableFunction<?, ?> function, @Nullable BitSet columns) {
         Class<?>[] types = rows.records().form().types();
-        BitSet read = Objects.requireNonNullElseGet(
-                rows.reads().components(function), rows.records().form()::columns);
+        BitSet read = Objects.requireNonNullElseGet(columns, rows.records().form()::columns);
         OptionalInt list =
                 read.stream().filter(column -> types[column] == List.class).findFirst();
         if (list.isPresent()) {
-            return Optional.of(new ListPairs(list.getAsInt()));
+            return new ListPairs(list.getAsInt());
         }
         return read.stream().anyMatch(column -> types[column] == String.class)
-                ? Optional.of(new SplitPairs(rows, function))
-                : Optional.empty();
+                ? new SplitPairs(rows, function)
+                : new SinglePairs();
+    }
+
+    /** Returns what to try if the function cannot be evaluated on these pairs. It is open for any batch. */
+    public Optional<ElementPairs> alternative() {
+        return Optional.of(new SinglePairs());
     }
 
     /** Returns false if {@link #open} would, whichever rows of the batch pass its filters. */

@@ -78,6 +78,8 @@ final class ExpressionCompiler {
         form = form != null ? form : Concatenation.compile(this, expression);
         form = form != null ? form : StringCall.compile(this, expression);
         form = form != null ? form : StringEquality.compile(this, expression);
+        form = form != null ? form : RegexMatches.compile(this, expression);
+        form = form != null ? form : Replacement.compile(this, expression);
         if (form != null) {
             compiled.put(expression, form);
         }

@@ -1,7 +1,11 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Dictionary;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** What the programs of one {@link VectorizedFunction} share, and the limit of their memory. Confined to the task's thread. */
 final class FunctionResources {
@@ -12,6 +16,9 @@ final class FunctionResources {
 
     /** Receives the constant strings. */
     final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
+
+    /** The matches in the current batch, by their string, pattern and mode. */
+    final Map<List<Value>, RegexMatches> matches = new HashMap<>();
 
     private BitSet distinct = new BitSet();
     private int registers;

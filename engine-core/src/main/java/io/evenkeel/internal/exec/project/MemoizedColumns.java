@@ -64,7 +64,7 @@ final class MemoizedColumns implements ColumnFunction {
 
     /** Returns the memo for rows of a form; empty if only numbers are computed from numbers, which costs about as much as a lookup. */
     static Optional<MemoizedColumns> of(RowForm form, ComputedColumns computed, ColumnFunction called) {
-        return computed.areNumbers() && !MemoizedFilter.createsObjects(form, computed.used())
+        return computed.areNumbers() && !form.createsObjects(computed.used())
                 ? Optional.empty()
                 : Optional.of(new MemoizedColumns(form, computed.used(), computed.types(), called));
     }

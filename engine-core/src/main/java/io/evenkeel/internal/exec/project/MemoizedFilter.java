@@ -5,7 +5,6 @@ import io.evenkeel.internal.codegen.ComponentReads.Reads;
 import io.evenkeel.internal.codegen.KeyNumbers;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
-import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Vector;
 import java.util.BitSet;
 import java.util.Optional;
@@ -50,21 +49,11 @@ final class MemoizedFilter implements Prefilter.Marker {
         RecordLoops records = rows.records();
         Reads reads = records.reads().of(filter);
         BitSet read = reads.components();
-        if (read == null || !reads.isPure() || !createsObjects(records.form(), read)) {
+        if (read == null || !reads.isPure() || !records.form().createsObjects(read)) {
             return Optional.empty();
         }
         return number(records, read, rows.columns(), rows.end())
                 .map(numbers -> new MemoizedFilter(filter, records, read, numbers));
-    }
-
-    /** Returns whether reading some columns creates an object other than a record or a box. */
-    static boolean createsObjects(RowForm form, BitSet read) {
-        if (form instanceof RowForm.Column column) {
-            return read.get(column.number()) && !column.type().isPrimitive();
-        } else if (form instanceof RowForm.Logical logical) {
-            return read.get(logical.first());
-        }
-        return form.parts().stream().anyMatch(part -> createsObjects(part, read));
     }
 
     private static Optional<KeyNumbers> number(RecordLoops records, BitSet read, Vector[] columns, int count) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StringCall implements ColumnFunction {
     /** The strings of a scan's batch fit, although it ends only after they have reached its limit. */
-    private static final int MAX_BYTES = 2 * Batch.MAX_BYTES;
+    static final int MAX_BYTES = 2 * Batch.MAX_BYTES;
 
     private static final int LETTERS = 26;
     private static final int ROWS_PER_CALL = 4;
@@ -52,7 +52,7 @@ final class StringCall implements ColumnFunction {
             ExpressionCompiler compiler, Expression call, StringKernels.Kernel kernel, boolean isSecondWord) {
         this.isSecondWord = isSecondWord;
         this.kernel = kernel;
-        this.strings = compiler.word(call.operands().get(0));
+        this.strings = compiler.word(TimeParsers.parserOf(call).operands().get(0));
         this.first = integer(compiler, call.operands(), 1);
         this.second = integer(compiler, call.operands(), 2);
         this.method = call.method() == null ? null : MemoizedCall.invocation(compiler, call, new ArrayList<>());
@@ -74,7 +74,7 @@ final class StringCall implements ColumnFunction {
         for (StringKernels.Kernel each : kernels) {
             words.add(MemoizedStep.compile(
                     compiler,
-                    call,
+                    TimeParsers.parserOf(call),
                     logical.isPresent() ? long.class : type,
                     new StringCall(compiler, call, each, !words.isEmpty())));
         }

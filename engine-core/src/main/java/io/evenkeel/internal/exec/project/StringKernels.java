@@ -3,6 +3,8 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.ByteSearch;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,7 @@ final class StringKernels {
                     "String.indexOf(String,int,int)",
                     "String.indexOf(String,String,int)" ->
                 separator < 0
-                        ? null
+                        ? indexOf(call.operands().get(1))
                         : (bytes, start, end, first, from) -> {
                             int found = find(bytes, start + Math.max(0, Math.min(from, end - start)), end, separator);
                             return found == end ? -1 : found - start;
@@ -76,6 +78,23 @@ final class StringKernels {
                 ? number
                 : constant instanceof String text && text.length() == 1 ? text.charAt(0) : -1;
         return code >= 0 && code <= Byte.MAX_VALUE ? code : -1;
+    }
+
+    /** Returns the search for a constant string of ASCII that is not empty; null for any other value. */
+    private static @Nullable Kernel indexOf(Value value) {
+        if (!(value instanceof Value.Captured constant
+                && constant.object() instanceof String text
+                && text.matches("\\p{ASCII}+"))) {
+            return null;
+        }
+        byte[] wanted = text.getBytes(StandardCharsets.US_ASCII);
+        return (bytes, start, end, first, from) -> {
+            int at = find(bytes, start + Math.max(0, Math.min(from, end - start)), end, wanted[0]);
+            while (at < end && !Arrays.equals(bytes, at, Math.min(end, at + wanted.length), wanted, 0, wanted.length)) {
+                at = find(bytes, at + 1, end, wanted[0]);
+            }
+            return at == end ? -1 : at - start;
+        };
     }
 
     /** Turkish and Azerbaijani have other cases of the letter i. */

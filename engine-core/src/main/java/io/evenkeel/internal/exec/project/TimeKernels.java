@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneRules;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ final class TimeKernels {
             case "Duration.between(Instant,Instant)" -> sum(Duration.class, of.get(1), -1, words(of.get(0)));
             case "Instant.plus(Instant,Duration)" -> sum(Instant.class, of.get(0), 1, words(of.get(1)));
             case "Instant.minus(Instant,Duration)" -> sum(Instant.class, of.get(0), -1, words(of.get(1)));
+            case "Instant.plus(Instant,long,ChronoUnit)" -> shifted(of, 1);
+            case "Instant.minus(Instant,long,ChronoUnit)" -> shifted(of, -1);
             case "Instant.plusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), 1, seconds(of.get(1)));
             case "Instant.minusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), -1, seconds(of.get(1)));
             case "Duration.toMinutes(Duration)" ->
@@ -93,6 +96,19 @@ final class TimeKernels {
 
     private Logical seconds(Value number) {
         return compiler.logical(Duration.class, compiler.word(number), program.constant(0));
+    }
+
+    /** Adds or subtracts an amount of a constant unit from seconds to days; returns null for any other. */
+    private @Nullable Logical shifted(List<Value> operands, int sign) {
+        if (!(operands.get(2) instanceof Value.Captured constant
+                && constant.object() instanceof ChronoUnit unit
+                && EnumSet.range(ChronoUnit.SECONDS, ChronoUnit.DAYS).contains(unit))) {
+            return null;
+        }
+        int seconds = program.mapWith(
+                compiler.word(operands.get(1)), unit.getDuration().toSeconds(), Math::multiplyExact);
+        return sum(
+                Instant.class, operands.get(0), sign, compiler.logical(Duration.class, seconds, program.constant(0)));
     }
 
     /** Adds or subtracts two values of seconds and nanoseconds. */

@@ -134,6 +134,11 @@ final class VectorProgram {
         return word;
     }
 
+    /** Returns the positions in the batch of the rows that the steps are running on. */
+    int[] positions() {
+        return positions;
+    }
+
     /** Returns the number of registers. */
     int size() {
         return steps.size();

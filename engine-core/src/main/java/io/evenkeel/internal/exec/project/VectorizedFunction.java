@@ -65,9 +65,11 @@ final class VectorizedFunction implements ColumnFunction {
      * multiplication.
      */
     static boolean paysToStore(RowForm form, Object function, ComputedColumns computed) {
+        if (pays(form, computed)) {
+            return true;
+        }
         Analysis analysis = LambdaAnalyzer.analyze(function, form);
-        return pays(form, computed)
-                || (computed.types().size() <= MAX_COLUMNS && analysis.isRemovable() && !analysis.branches());
+        return computed.types().size() <= MAX_COLUMNS && analysis.isRemovable() && !analysis.branches();
     }
 
     /**
@@ -76,7 +78,7 @@ final class VectorizedFunction implements ColumnFunction {
      */
     static boolean pays(RowForm form, ComputedColumns computed) {
         return computed.types().size() <= MAX_COLUMNS
-                && (MemoizedFilter.createsObjects(form, computed.used())
+                && (form.createsObjects(computed.used())
                         || form instanceof RowForm.Elements
                         || !computed.types().stream().allMatch(Class::isPrimitive));
     }
@@ -85,6 +87,7 @@ final class VectorizedFunction implements ColumnFunction {
     public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count) {
         try {
             results.clear();
+            resources.matches.values().forEach(RegexMatches::clear);
             if (count > 0) {
                 root = root == null ? new Node(List.of(), trace(List.of())) : root;
                 root.evaluate(columns, positions, count);

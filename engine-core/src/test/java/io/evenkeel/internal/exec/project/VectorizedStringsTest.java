@@ -11,10 +11,18 @@ import io.evenkeel.internal.codegen.RowForm;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +42,12 @@ final class VectorizedStringsTest {
                 text -> text.substring(1, text.indexOf('/')),
                 text -> text.indexOf("/", text.length() % 7 - 2),
                 text -> text.lastIndexOf('/'),
+                text -> text.indexOf("/|", text.length() % 5 - 1),
+                text -> text.replace("[", "").replace("", "_"),
+                text -> text.replaceAll("[/ ]*", "-"),
+                text -> text.replaceAll("^\\W|\\d+$", ""),
+                text -> text.replaceFirst("\\d+?", "#"),
+                text -> text.matches(".*/\\d+") ? 1 : 2,
                 text -> text.toUpperCase(Locale.ROOT),
                 text -> text.toLowerCase(Locale.US),
                 text -> Integer.parseInt(text),
@@ -69,6 +83,70 @@ final class VectorizedStringsTest {
         assertThat(Stream.generate(() -> length.compute(others.columns(), all.length, all, all.length) != null)
                         .limit(3))
                 .containsExactly(true, true, false);
+    }
+
+    @Test
+    void aMatcherReturnsItsGroups() throws Exception {
+        Pattern named = Pattern.compile("(?<key>[^=]+)=(\\d+)?$");
+        Pattern ofTheJdk = Pattern.compile("(?:(\\S)=)+(.*)");
+        List<String> strings = List.of(
+                "a=1", "", " b=", "é€😀=22", "😀=é=x", "c=3\n", "c=3\r\n", "d=x", "=e=4", "f=99999999999", "\ud800=5");
+        assertVectorizedUnlessFailing(
+                strings,
+                List.of(
+                        text -> {
+                            Matcher match = named.matcher(text);
+                            return match.find()
+                                    ? match.group("key")
+                                            + Optional.ofNullable(match.group(2))
+                                                    .orElse("none")
+                                    : null;
+                        },
+                        text -> {
+                            Matcher match = named.matcher(text.trim());
+                            return match.matches()
+                                    ? Integer.parseInt(match.group(2))
+                                    : match.group().length();
+                        },
+                        text -> {
+                            Matcher match = named.matcher(text);
+                            return match.lookingAt() ? match.group(3) : text.trim();
+                        },
+                        text -> {
+                            Matcher match = ofTheJdk.matcher(text);
+                            return match.lookingAt() ? match.group(2) + match.group(1) : "";
+                        }));
+        assertThat(isVectorized(strings, text -> {
+                    Matcher match = named.matcher(text);
+                    boolean hasOne = match.find();
+                    return hasOne && match.find() ? 2 : 1;
+                }))
+                .isFalse();
+    }
+
+    @Test
+    void timestampsWithOneCharacterChangedAreParsedAsByTheJdk() throws Exception {
+        List<String> strings = new ArrayList<>();
+        for (String valid : List.of("2024-02-29T23:59:50.012-17:30", "1969-12-31T00:00:00Z", "2000-01-01T10:20:30.5")) {
+            for (int at = 0; at < valid.length(); at++) {
+                for (String other : List.of("", "0", "4", "8", "/", ":", "+", "t")) {
+                    strings.add(valid.substring(0, at) + other + valid.substring(at + 1));
+                }
+            }
+        }
+        assertVectorizedUnlessFailing(
+                strings,
+                700,
+                List.of(
+                        text -> Instant.parse(text).minus(text.length(), ChronoUnit.HOURS),
+                        LocalDateTime::parse,
+                        text -> OffsetDateTime.parse(text).toLocalDate()));
+        assertVectorizedUnlessFailing(
+                strings,
+                List.of(
+                        text -> OffsetDateTime.parse(text).toLocalDateTime(),
+                        text -> ZonedDateTime.parse(text).toInstant(),
+                        text -> OffsetDateTime.parse(text).getHour()));
     }
 
     @Test
@@ -136,6 +214,11 @@ final class VectorizedStringsTest {
 
     private static void assertVectorizedUnlessFailing(
             List<String> strings, List<SerializableFunction<String, ?>> functions) throws Exception {
+        assertVectorizedUnlessFailing(strings, 60, functions);
+    }
+
+    private static void assertVectorizedUnlessFailing(
+            List<String> strings, int maxFailing, List<SerializableFunction<String, ?>> functions) throws Exception {
         for (SerializableFunction<String, ?> function : functions) {
             Map<Boolean, List<String>> byFailure = strings.stream()
                     .collect(Collectors.partitioningBy(text -> catchException(() -> function.apply(text)) != null));
@@ -144,7 +227,7 @@ final class VectorizedStringsTest {
                     .as("function %d", functions.indexOf(function))
                     .isTrue();
             for (String failing :
-                    byFailure.get(true).stream().distinct().limit(60).toList()) {
+                    byFailure.get(true).stream().distinct().limit(maxFailing).toList()) {
                 assertThat(isVectorized(List.of(failing), function)).isFalse();
             }
         }
