@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The matches of one pattern in one string of each row of a batch. All branches of a function share them, so a row is matched once, however many groups
- * it reads. The JDK matches whatever {@link AsciiRegex} cannot. Confined to the task's thread.
+ * The matches of one pattern in one string of each row of a batch. All branches of a function share them, so a row is
+ * matched once, however many groups it reads. The JDK matches whatever {@link AsciiRegex} cannot. Confined to the
+ * task's thread.
  */
 final class RegexMatches {
 
@@ -25,10 +26,24 @@ final class RegexMatches {
     private final @Nullable AsciiRegex ascii;
     private final int width;
 
-    /** For each position, the {@linkplain AsciiRegex#bounds bounds} of its groups in bytes, and whether they are known. */
+    /**
+     * For each position, the {@linkplain AsciiRegex#bounds bounds} of its groups in bytes, and whether they are known.
+     */
     private int[] bounds = {};
 
     private boolean[] isKnown = {};
+
+    /** The first {@code count} of some rows of a program. The ids and the positions in the batch are indexed by row. */
+    @SuppressWarnings("ArrayRecordComponent") // borrowed for one call
+    private record Selection(Dictionary strings, long[] ids, int[] positions, int[] rows, int count) {
+        int position(int index) {
+            return positions[rows[index]];
+        }
+
+        int id(int index) {
+            return (int) ids[rows[index]];
+        }
+    }
 
     private RegexMatches(Pattern pattern, MatchMode mode, FunctionResources resources) {
         this.mode = mode;
@@ -54,18 +69,21 @@ final class RegexMatches {
                         compiler.resources));
         int bound = 2 * matches.numberOf(ExpressionCompiler.literal(operands.get(3)));
         Vector own = new Vector();
-        return new RowForm.Column(
-                compiler.program.add((registers, count) -> {
-                    int[] positions = compiler.program.positions();
-                    matches.matchAll(registers[strings], positions, count);
-                    if (isTest) {
-                        matches.markPresent(bound, positions, count, own.open(count));
-                    } else {
-                        own.use(matches.copy(bound, registers[strings], positions, count, own.open(count)));
-                    }
-                    return own;
-                }),
-                call.type());
+        return MemoizedStep.compile(compiler, call, call.type(), (registers, size, rows, count) -> {
+            Selection selection = new Selection(
+                    registers[strings].dictionary(),
+                    registers[strings].words(size),
+                    compiler.program.positions(),
+                    rows,
+                    count);
+            matches.matchAll(selection);
+            if (isTest) {
+                matches.markPresent(bound, selection, own.open(size));
+            } else {
+                own.use(matches.copy(bound, selection, own.open(size)));
+            }
+            return new Vector[] {own};
+        });
     }
 
     private int numberOf(Object group) {
@@ -79,19 +97,17 @@ final class RegexMatches {
         Arrays.fill(isKnown, false);
     }
 
-    private void matchAll(Vector column, int[] positions, int count) {
-        Dictionary strings = column.dictionary();
-        NotVectorizableException.unless(strings.isUtf8());
-        long[] ids = column.words(count);
-        for (int row = 0; row < count; row++) {
-            int position = positions[row];
+    private void matchAll(Selection selection) {
+        NotVectorizableException.unless(selection.strings.isUtf8());
+        for (int i = 0; i < selection.count; i++) {
+            int position = selection.position(i);
             if (position >= isKnown.length) {
                 isKnown = Arrays.copyOf(isKnown, Math.max(Batch.MAX_ROWS, 2 * position));
                 bounds = Arrays.copyOf(bounds, isKnown.length * width);
             }
             if (!isKnown[position]) {
                 isKnown[position] = true;
-                match(strings, (int) ids[row], position * width);
+                match(selection.strings, selection.id(i), position * width);
             }
         }
     }
@@ -123,7 +139,10 @@ final class RegexMatches {
         }
     }
 
-    /** Returns the length in UTF-8 of the first chars of a string. Ends the evaluation if they end within a surrogate pair. */
+    /**
+     * Returns the length in UTF-8 of the first chars of a string. Ends the evaluation if they end within a surrogate
+     * pair.
+     */
     private static int offsetOf(int chars, byte[] bytes, int start) {
         int at = start;
         int left = chars;
@@ -136,31 +155,30 @@ final class RegexMatches {
         return at - start;
     }
 
-    private void markPresent(int bound, int[] positions, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[row] = ~bounds[positions[row] * width + bound] >>> (Integer.SIZE - 1);
+    private void markPresent(int bound, Selection selection, long[] into) {
+        for (int i = 0; i < selection.count; i++) {
+            into[selection.rows[i]] = ~bounds[selection.position(i) * width + bound] >>> (Integer.SIZE - 1);
         }
     }
 
     /** Returns a dictionary with one group of each row, and stores their ids. */
-    private Dictionary copy(int bound, Vector column, int[] positions, int count, long[] into) {
-        Dictionary strings = column.dictionary();
-        long[] ids = column.words(count);
-        Dictionary groups = Dictionary.flat(Concatenation.STRINGS, count, length(bound, positions, count));
-        for (int row = 0; row < count; row++) {
-            int at = positions[row] * width + bound;
-            into[row] = groups.add(
-                    strings.array(), strings.start((int) ids[row]) + bounds[at], bounds[at + 1] - bounds[at]);
+    private Dictionary copy(int bound, Selection selection, long[] into) {
+        Dictionary strings = selection.strings;
+        Dictionary groups = Dictionary.flat(Concatenation.STRINGS, selection.count, length(bound, selection));
+        for (int i = 0; i < selection.count; i++) {
+            int at = selection.position(i) * width + bound;
+            into[selection.rows[i]] = groups.add(
+                    strings.array(), strings.start(selection.id(i)) + bounds[at], bounds[at + 1] - bounds[at]);
         }
         return groups;
     }
 
     /** Returns the total length of a group. Ends the evaluation if that is too large, or a row lacks the group. */
-    private int length(int bound, int[] positions, int count) {
+    private int length(int bound, Selection selection) {
         long length = 0;
         int signs = 0;
-        for (int row = 0; row < count; row++) {
-            int at = positions[row] * width + bound;
+        for (int i = 0; i < selection.count; i++) {
+            int at = selection.position(i) * width + bound;
             length += bounds[at + 1] - bounds[at];
             signs |= bounds[at];
         }
