@@ -3,8 +3,11 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.window.WindowCall.Ranking;
+import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -12,12 +15,16 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +68,37 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
         return Optional.empty();
     }
 
-    /** Returns whether nothing can observe that {@code select} is not called for rows of a form. */
-    boolean allowsDropping(RowForm rows) {
-        return LambdaAnalyzer.analyze(select, output(rows, calls)).isRemovable();
+    /**
+     * Returns the test whether nothing can observe that {@code select} is not called for the row at a position; null if
+     * that may be observed for all rows of this form. A function that can throw, but not because of a rank, is tried
+     * with any rank.
+     */
+    @Nullable
+    Function<ColumnRows, IntPredicate> droppable(RecordLoops form) {
+        Analysis analysis = LambdaAnalyzer.analyze(select, output(form.form(), calls));
+        if (analysis.isRemovable()) {
+            return rows -> position -> true;
+        }
+        PartsRead read = analysis.consumed().value();
+        if (!analysis.isPure() || !read.value().withoutInspected().equals(PartsRead.NOTHING)) {
+            return null;
+        }
+        BitSet columns = form.reads().both(null, read.key());
+        Object[] firstRanks = Collections.nCopies(calls, 1L).toArray();
+        return rows -> {
+            IntFunction<@Nullable Object> values = rows.of(columns).byPosition();
+            return position -> succeeds(new Pair<>(values.apply(position), firstRanks));
+        };
+    }
+
+    @SuppressWarnings({"unchecked", "NullAway"}) // it takes such pairs, and does not read their keys
+    private boolean succeeds(Object ranked) {
+        try {
+            var unused = ((SerializableFunction<Object, ?>) select).apply(new Pair<>(null, ranked));
+            return true;
+        } catch (Exception e) {
+            return false;
+        }
     }
 
     private static RowForm rank(int call) {

@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,10 +68,10 @@ final class LimitedGroups implements BatchSource {
     /** Null once the candidates have been returned. */
     private @Nullable BatchSource secondPass;
 
-    /** The form of the last rows, whether such rows may be dropped, and the columns of their sort keys. */
+    /** The form of the last rows, which such rows may be dropped, and the columns of their sort keys. */
     private @Nullable RecordLoops form;
 
-    private boolean allowsDropping;
+    private @Nullable Function<ColumnRows, IntPredicate> droppable;
     private @Nullable BitSet keyColumns;
 
     private LimitedGroups(ReduceInputs inputs, RowOrder order, GroupLimit limit, BatchSource input) {
@@ -120,11 +122,13 @@ final class LimitedGroups implements BatchSource {
         ColumnRows rows = view.of(pairs.values());
         if (rows.records() != form) {
             form = rows.records();
-            allowsDropping = limit.allowsDropping(form.form());
+            droppable = limit.droppable(form);
             keyColumns = form.reads().components(order.key());
         }
-        if (allowsDropping) {
+        if (droppable != null) {
+            IntPredicate mayDrop = droppable.apply(rows);
             findGroups(pairs.keys(), keys);
+            exemptUnless(mayDrop, pairs.size());
         } else {
             Arrays.fill(groups, EXEMPT);
         }
@@ -133,6 +137,12 @@ final class LimitedGroups implements BatchSource {
         if (count > 0) {
             picked.pick(Batch.pairs(labels, pairs), positions, 0, count);
             candidates.add(picked);
+        }
+    }
+
+    private void exemptUnless(IntPredicate mayDrop, int count) {
+        for (int row = 0; row < count; row++) {
+            groups[row] = mayDrop.test(row) ? groups[row] : EXEMPT;
         }
     }
 

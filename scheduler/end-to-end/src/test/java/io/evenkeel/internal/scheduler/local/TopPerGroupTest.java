@@ -233,6 +233,22 @@ final class TopPerGroupTest {
     }
 
     @Test
+    void aResultFunctionThatCanThrowIsLimitedUnlessItsRankDecidesThat() {
+        WindowedDataset<Item> window = byScore(session.of(ascendingItems()));
+        COMPARISONS.set(0);
+        assertThat(window.select(
+                                rowNumber(),
+                                (item, number) -> Pair.of(number, item.key().substring(1)))
+                        .filter(row -> row.key() == 1)
+                        .collect())
+                .containsExactlyInAnyOrder(Pair.of(1L, "0"), Pair.of(1L, "1"));
+        assertThat(COMPARISONS.get()).isBetween(1L, 500L);
+        assertThatThrownBy(window.select(rowNumber(), (item, number) -> Pair.of(number, 1 / (number - 900)))
+                        .filter(row -> row.key() == 1)::collect)
+                .hasRootCauseInstanceOf(ArithmeticException.class);
+    }
+
+    @Test
     void aSampleAfterTheFilterDoesNotDependOnTheLimit() {
         Dataset<Ranked> all = ranked(session.of(ascendingItems())
                 .map(item -> new Item(item.id(), "k" + item.id() % 20, item.score(), item.tie())));
