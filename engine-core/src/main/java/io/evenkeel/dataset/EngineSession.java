@@ -502,6 +502,10 @@ public final class EngineSession implements AutoCloseable {
         return most;
     }
 
+    int waveSize() {
+        return settings.defaultParallelism() > 0 ? 1 : runner.slots();
+    }
+
     /** Runs an action on all partitions of the optimized plan. */
     <T, R> void run(PlanNode plan, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
         prepare(plan, action, site);

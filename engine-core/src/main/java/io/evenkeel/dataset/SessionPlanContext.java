@@ -59,6 +59,22 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
+    public ExchangeNode exchangeLike(ExchangeNode original, Partitioning partitioning) {
+        return session.exchange(
+                original.callSite(),
+                original.input(),
+                original.key(),
+                original.value(),
+                partitioning,
+                original.combiner());
+    }
+
+    @Override
+    public int waveSize() {
+        return session.waveSize();
+    }
+
+    @Override
     public ExchangeNode combiningExchange(
             CallSite site,
             PlanNode input,

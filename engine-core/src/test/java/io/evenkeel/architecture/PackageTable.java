@@ -135,20 +135,20 @@ final class PackageTable {
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler
-        "scheduler.dag: exec.exchange task exec.result plan.adapt plan operator exec.operator exec.aggregate shuffle storage codec config event "
+        "scheduler.dag: optimizer format.file format.compression exec.exchange task exec.result plan.adapt plan operator exec.operator exec.aggregate shuffle storage codec config event "
                 + BASE,
         "scheduler.task: scheduler.dag task exec.result plan.adapt plan shuffle event config stats " + BASE,
         "scheduler.job: exec.operator scheduler.task scheduler.dag task exec.result plan.adapt plan shuffle.sketch shuffle cache codec config"
                 + " event stats "
                 + BASE,
-        "scheduler.driver: scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
+        "scheduler.driver: optimizer optimizer.rule scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
                 + " shuffle cache storage memory codec config event stats "
                 + BASE,
         "scheduler.local: straggler scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan"
                 + " operator exec.operator shuffle.sketch shuffle.read shuffle.format shuffle sort cache storage memory codec config"
                 + " event stats "
                 + BASE,
-        "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
+        "scheduler.spark: optimizer scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
                 + " shuffle.read file format.file storage.store exec.aggregate shuffle.format shuffle cache storage memory codec config event stats "
                 + BASE,
         "launcher: command event.log event config " + BASE,

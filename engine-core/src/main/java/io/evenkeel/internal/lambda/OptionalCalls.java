@@ -61,7 +61,10 @@ final class OptionalCalls {
         return calls.values.compute(method.getReturnType(), arguments.toArray(Value[]::new));
     }
 
-    /** Interprets such a method on a path, where it is known whether a value is present. Returns null if it takes a function, or throws. */
+    /**
+     * Interprets such a method on a path, where it is known whether a value is present. Returns null if it takes a
+     * function, or throws.
+     */
     static @Nullable Value onPath(ExecutionPath path, Method method, List<Value> arguments) {
         Value first = arguments.isEmpty() ? Value.Special.NULL : arguments.get(0);
         String name = ExpressionBuilder.nameOf(method);

@@ -12,11 +12,14 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the matching of constant regular expressions on a traced {@link ExecutionPath} into expressions. A {@link Matcher} may match once, and then
- * return its groups. Any other use of it ends the path. Methods return null for a call that they do not understand. Confined to one thread.
+ * Turns the matching of constant regular expressions on a traced {@link ExecutionPath} into expressions. A {@link
+ * Matcher} may match once, and then return its groups. Any other use of it ends the path. Methods return null for a
+ * call that they do not understand. Confined to one thread.
  */
 final class RegexCalls {
-    /** A group is tested for null only in such a pattern. In any other, a null would just end the vectorised evaluation. */
+    /**
+     * A group is tested for null only in such a pattern. In any other, a null would just end the vectorised evaluation.
+     */
     private static final Pattern OPTIONAL_PARTS = Pattern.compile("\\||\\)[?*{]");
 
     private static final Value WHOLE_MATCH = new Value.Constant(0, int.class);

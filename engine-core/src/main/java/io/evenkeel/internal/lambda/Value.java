@@ -402,7 +402,10 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** An element of {@link String#split}. It takes the string, an ASCII separator, the index and the limit. */
         public static final String SPLIT_PART = "splitPart";
 
-        /** A group of a match. It takes the string, a constant pattern, its {@link MatchMode}, and the number or name of the group. */
+        /**
+         * A group of a match. It takes the string, a constant pattern, its {@link MatchMode}, and the number or name of
+         * the group.
+         */
         public static final String GROUP = "group";
 
         /** Takes the same operands, and is 1 if there is a match with that group, and otherwise 0. */

@@ -23,6 +23,7 @@ public final class Optimizer {
     private final Rule useCachedData;
     private final Rule pruneColumns;
     private final BroadcastSmallSide broadcastSmallSide;
+    private final FillLastWave fillLastWave;
     private final Rule assignSampleOffsets;
     private final List<Rule> rules;
 
@@ -34,11 +35,13 @@ public final class Optimizer {
         this.assignSampleOffsets = new AssignSampleOffsets(context);
         Estimates estimates = new Estimates();
         this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins, fixed, caches);
+        this.fillLastWave = new FillLastWave(context, estimates, new NodeCopies(context, joins), fixed);
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,
                 broadcastSmallSide,
                 new AddRuntimeFilter(context, estimates, joins, fixed),
+                fillLastWave,
                 assignSampleOffsets);
     }
 
@@ -105,6 +108,7 @@ public final class Optimizer {
     private PlanNode execute(List<Rule> selected, PlanNode plan, Request request) {
         PlanNode optimized = apply(selected, plan, request);
         request.commit(optimized);
+        fillLastWave.markExecuted(optimized);
         return optimized;
     }
 

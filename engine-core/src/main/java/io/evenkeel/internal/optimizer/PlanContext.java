@@ -29,6 +29,12 @@ public interface PlanContext {
     ExchangeNode exchangeLike(
             ExchangeNode original, PlanNode input, SerializableFunction<?, ?> key, SerializableFunction<?, ?> value);
 
+    /** Returns an exchange with a new shuffle that differs from another only in its partitioning. */
+    ExchangeNode exchangeLike(ExchangeNode original, Partitioning partitioning);
+
+    /** Returns the number of task slots, or 1 if a setting fixes the partition count of shuffles. */
+    int waveSize();
+
     /** Returns a new exchange that combines the values of a key. */
     ExchangeNode combiningExchange(
             CallSite site,

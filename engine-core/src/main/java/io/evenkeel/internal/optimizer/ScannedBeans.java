@@ -7,10 +7,12 @@ import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.format.scan.ScanLayout;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
+import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.SourceNode;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,15 @@ final class ScannedBeans {
     /** Returns whether all functions of a plan are proven pure. */
     static boolean isPure(List<PlanNode> nodes, CacheRegistry caches) {
         return nodes.stream().allMatch(new ScannedBeans(nodes, caches::isPersisted)::hasPureFunctions);
+    }
+
+    /** Returns whether the functions in the map stage of an exchange are proven pure, except for its combiner. */
+    static boolean hasPureRowFunctions(ExchangeNode exchange) {
+        List<PlanNode> nodes =
+                PlanOrder.of(exchange.input(), node -> node instanceof ReduceNode ? List.of() : node.inputs());
+        ScannedBeans beans = new ScannedBeans(nodes, node -> false);
+        return nodes.stream().allMatch(beans::hasPureFunctions)
+                && Purity.hasPureKeyAndValue(exchange, beans.formOf(exchange.input()));
     }
 
     private Optional<RowForm> derive(PlanNode node) {

@@ -87,8 +87,7 @@ public final class Purity {
         if (node instanceof PipeNode pipe) {
             return isPureOperator(pipe.operator(), rows);
         } else if (node instanceof ExchangeNode exchange) {
-            return isPure(exchange.key(), rows)
-                    && isPure(exchange.value(), rows)
+            return hasPureKeyAndValue(exchange, rows)
                     && exchange.combiner().map(Purity::isPureCombiner).orElse(true);
         } else if (node instanceof ReduceNode reduce && reduce.operator() instanceof ReduceOperator.Window) {
             return isPureWindow(reduce.operator());
@@ -102,6 +101,11 @@ public final class Purity {
             return isPureOperator(merge.operator());
         }
         return !(node instanceof SourceNode source && source.source().updatesAccumulators());
+    }
+
+    /** Works like {@link #hasPureFunctions}, but ignores the combiner. */
+    public static boolean hasPureKeyAndValue(ExchangeNode exchange, @Nullable InputShape rows) {
+        return isPure(exchange.key(), rows) && isPure(exchange.value(), rows);
     }
 
     private static boolean isPureOperator(Operator<?, ?> operator, @Nullable InputShape rows) {

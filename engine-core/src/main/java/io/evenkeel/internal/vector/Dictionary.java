@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * form: a string as {@linkplain Utf8Strings UTF-8}, and any other value in the encoding of the dictionary's codec. Its
  * Java object is created when a user function asks for it. Id 0 is null.
  *
- * <p>A dictionary only grows, so an id stays valid until its owner {@linkplain #recycle recycles} it. Equal ids are equal values, but
- * equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em> dictionary has about one
- * entry per row: it is just bytes with offsets, and remembers no objects.
+ * <p>A dictionary only grows, so an id stays valid until its owner {@linkplain #recycle recycles} it. Equal ids are
+ * equal values, but equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em>
+ * dictionary has about one entry per row: it is just bytes with offsets, and remembers no objects.
  *
  * <p>A value that the codec does not cover is stored as its object. Such a dictionary is no longer {@linkplain
- * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes
- * them. So is one of a scan's lists, which are offsets into child vectors. It is valid as long as its batch, and
- * confined to one thread.
+ * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes them. So is
+ * one of a scan's lists, which are offsets into child vectors. It is valid as long as its batch, and confined to one
+ * thread.
  *
  * <p>The class is long because every way to add or read an entry works on its arrays directly, once per row.
  *

@@ -277,7 +277,8 @@ public final class VectorWriter {
     }
 
     /**
-     * Works like {@link #nextBatch} if nothing reads the previous batch's strings any more. A flat dictionary then passes its memory on, which is still in the CPU cache.
+     * Works like {@link #nextBatch} if nothing reads the previous batch's strings any more. A flat dictionary then
+     * passes its memory on, which is still in the CPU cache.
      */
     public void recycle(int count) {
         if (isFlat()

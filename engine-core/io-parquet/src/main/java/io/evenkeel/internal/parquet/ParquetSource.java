@@ -2,6 +2,7 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.FileSource;
@@ -12,9 +13,12 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,11 @@ public final class ParquetSource<R> implements FileSource<R> {
 
     /** Fewer rows are read before dividing them pays. */
     private static final long MIN_DIVIDED_ROWS = 1 << 18;
+
+    /** A coalesced partition has at least this many rows, and at most this multiple of the mean. */
+    private static final long MIN_COALESCED_ROWS = 1 << 20;
+
+    private static final double MAX_IMBALANCE = 1.1;
 
     private final String input;
     private final RowShape<R> shape;
@@ -196,6 +205,29 @@ public final class ParquetSource<R> implements FileSource<R> {
     @Override
     public Serializable split(int partition) {
         return splits().get(partition);
+    }
+
+    @Override
+    public Optional<RowSource<R>> coalesced(int count) {
+        double mean = (double) totalRows / count;
+        if (mean < MIN_COALESCED_ROWS || shape instanceof FilteredShape) {
+            return Optional.empty();
+        }
+        List<List<RowGroups>> parts =
+                Stream.<List<RowGroups>>generate(ArrayList::new).limit(count).toList();
+        long before = 0;
+        for (Split split : splits()) {
+            for (RowGroups part : split.parts()) {
+                parts.get(Math.min(count - 1, (int) ((before + part.rows() / 2.0) / mean)))
+                        .add(part);
+                before += part.rows();
+            }
+        }
+        List<Split> fewer = parts.stream().map(Split::new).toList();
+        return fewer.stream().allMatch(split -> split.rows() <= MAX_IMBALANCE * mean)
+                ? Optional.of(new ParquetSource<>(
+                        input, new InputRows<>(shape, Objects.requireNonNull(files), fewer, findings)))
+                : Optional.empty();
     }
 
     @Override

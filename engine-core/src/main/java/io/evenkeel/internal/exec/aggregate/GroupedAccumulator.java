@@ -132,7 +132,10 @@ abstract class GroupedAccumulator<V, C> {
         return group ^ (group >> (Integer.SIZE - 1));
     }
 
-    /** Loads the states of some groups, of {@code width} words each, into the CPU cache. The caller must store the result. */
+    /**
+     * Loads the states of some groups, of {@code width} words each, into the CPU cache. The caller must store the
+     * result.
+     */
     static long prefetchRows(long[] states, int width, int[] groups, int count) {
         long sum = 0;
         for (int row = 0; row < count; row++) {

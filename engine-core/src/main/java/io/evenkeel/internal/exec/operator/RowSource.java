@@ -114,6 +114,14 @@ public interface RowSource<T> extends Serializable {
         return 0;
     }
 
+    /**
+     * Returns a source of the same rows in the same order, in fewer partitions of about equal row counts. It is empty
+     * if there is none, or if the partitions are too small to gain from it. Called at the driver.
+     */
+    default Optional<RowSource<T>> coalesced(int count) {
+        return Optional.empty();
+    }
+
     /** Opens one partition. Called in its task. */
     Records<T> open(Serializable split, TaskContext context) throws Exception;
 }

@@ -10,15 +10,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Pattern} on the bytes of ASCII strings. It backtracks in the same order as the JDK, and so finds the same groups, but
- * tests a character by one table lookup and recurses only where there is a choice. Confined to one thread.
+ * Runs a {@link Pattern} on the bytes of ASCII strings. It backtracks in the same order as the JDK, and so finds the
+ * same groups, but tests a character by one table lookup and recurses only where there is a choice. Confined to one
+ * thread.
  */
 final class AsciiRegex {
     private final RegexNode root;
     private final boolean searches;
     private final Map<String, Integer> names;
 
-    /** The start and the end of each group of the last match, counted from the start of the string; -1 for an absent group. */
+    /**
+     * The start and the end of each group of the last match, counted from the start of the string; -1 for an absent
+     * group.
+     */
     final int[] bounds;
 
     private AsciiRegex(Pattern pattern, MatchMode mode) {
@@ -50,7 +54,10 @@ final class AsciiRegex {
         return names.getOrDefault(name, -1);
     }
 
-    /** Returns whether the string from {@code start} to {@code end} has a match that begins at {@code from}, or later in a search. */
+    /**
+     * Returns whether the string from {@code start} to {@code end} has a match that begins at {@code from}, or later in
+     * a search.
+     */
     boolean match(byte[] bytes, int start, int end, int from) {
         boolean[] first = root.first();
         for (int at = from; at <= (searches ? end : from); at++) {

@@ -25,7 +25,8 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, SingleP
     ElementPairs() {}
 
     /**
-     * Chooses the first list that a function reads of rows like these, or else expects it to split a string if it reads one.
+     * Chooses the first list that a function reads of rows like these, or else expects it to split a string if it reads
+     * one.
      *
      * @param columns those that it reads; null for all
      */

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the part of {@link Pattern}'s syntax that {@link AsciiRegex} runs. The pattern is known to be valid, and the JDK decides
- * which characters belong to a class. Methods throw {@link NotVectorizableException} for any other syntax. Confined to one thread.
+ * Parses the part of {@link Pattern}'s syntax that {@link AsciiRegex} runs. The pattern is known to be valid, and the
+ * JDK decides which characters belong to a class. Methods throw {@link NotVectorizableException} for any other syntax.
+ * Confined to one thread.
  */
 final class RegexParser {
     /** Bounds the depth of the recursion, here and in a match. */
@@ -148,7 +149,9 @@ final class RegexParser {
                                 2 * number, inner.before().apply(new RegexNode.Save(2 * number + 1, next))));
     }
 
-    /** Other repetitions are left to the JDK, which has its own rules for empty iterations and for the groups in them. */
+    /**
+     * Other repetitions are left to the JDK, which has its own rules for empty iterations and for the groups in them.
+     */
     private Term repeated(Term group, int fromGroup) {
         boolean isOptional = syntax.startsWith("?", position);
         Count count = count();

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs {@code replace}, {@code replaceAll} and {@code replaceFirst} of {@link String} with constant arguments. Confined to the task's thread. */
+/**
+ * Runs {@code replace}, {@code replaceAll} and {@code replaceFirst} of {@link String} with constant arguments. Confined
+ * to the task's thread.
+ */
 final class Replacement implements ColumnFunction {
     private static final Set<String> SIGNATURES = Set.of(
             "String.replace(String,String,String)",

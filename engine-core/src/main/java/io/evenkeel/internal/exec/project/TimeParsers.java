@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** The JDK's parsers of ISO 8601 on ASCII, for years of four digits and times with seconds. They decline any other string. Stateless. */
+/**
+ * The JDK's parsers of ISO 8601 on ASCII, for years of four digits and times with seconds. They decline any other
+ * string. Stateless.
+ */
 final class TimeParsers {
     private static final int NANO_DIGITS = 9;
     private static final long DAY_SECONDS = 86_400;
@@ -40,7 +43,9 @@ final class TimeParsers {
 
     private TimeParsers() {}
 
-    /** Returns the call that takes the string: the given one, or the parser of its receiver if vectors cannot hold that. */
+    /**
+     * Returns the call that takes the string: the given one, or the parser of its receiver if vectors cannot hold that.
+     */
     static Expression parserOf(Expression call) {
         return call.operands().size() == 1
                         && call.operands().get(0) instanceof Expression inner
@@ -94,7 +99,10 @@ final class TimeParsers {
         };
     }
 
-    /** Tests the eight characters from an index on. The sum has a high bit where one differs by more than 9, or a separator at all. */
+    /**
+     * Tests the eight characters from an index on. The sum has a high bit where one differs by more than 9, or a
+     * separator at all.
+     */
     private static boolean hasShape(byte[] bytes, int start, int index) {
         long shape = Words.get(SHAPE, index);
         long digits = Words.zeros(shape ^ ('0' * Words.ONES)) >>> (Byte.SIZE - 1);

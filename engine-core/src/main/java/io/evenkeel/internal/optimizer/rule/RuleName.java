@@ -6,7 +6,9 @@ public enum RuleName {
     PRUNE_COLUMNS("PruneColumns"),
     BROADCAST_SMALL_SIDE("BroadcastSmallSide"),
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
+    FILL_LAST_WAVE("FillLastWave"),
     COLLECT_SMALL_SORT("CollectSmallSort"),
+    COALESCE_SCANS("CoalesceScans"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
 

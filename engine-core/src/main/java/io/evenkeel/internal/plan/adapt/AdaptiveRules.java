@@ -18,6 +18,11 @@ public interface AdaptiveRules {
         return false;
     }
 
+    /** Returns whether the tasks of a scan start in descending order of size. */
+    default boolean startsLargestFirst() {
+        return false;
+    }
+
     /** Decides on one site. */
     ReadPlan plan(ReadSite site, RuntimeStatistics statistics);
 }

@@ -265,7 +265,15 @@ final class AuxiliaryStages {
                 FIRST_STAGE + output.value() - new ShuffleId(0).ofParts().value());
         String name = node.callSite().toString();
         return new ShuffleMapStage(
-                id, node.partitions(), inputs.stream().distinct().toList(), sites, determinism, name, output, reducers);
+                id,
+                node.partitions(),
+                inputs.stream().distinct().toList(),
+                sites,
+                determinism,
+                name,
+                output,
+                reducers,
+                List.of());
     }
 
     private void add(PlannedStage stage, List<?> owners) {

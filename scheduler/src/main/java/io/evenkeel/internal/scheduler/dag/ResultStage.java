@@ -8,7 +8,13 @@ import java.util.List;
 
 /** The last stage of a job, whose tasks produce the job's results; it belongs to one job only. Immutable. */
 public record ResultStage(
-        StageId id, int tasks, List<ShuffleId> inputs, List<ReadSite> reads, Determinism determinism, String name)
+        StageId id,
+        int tasks,
+        List<ShuffleId> inputs,
+        List<ReadSite> reads,
+        Determinism determinism,
+        String name,
+        List<Long> splitSizes)
         implements StageSpec {
 
     /** Rejects a negative count. */
@@ -18,11 +24,12 @@ public record ResultStage(
         }
         inputs = StageGraph.distinct(id, inputs);
         reads = List.copyOf(reads);
+        splitSizes = List.copyOf(splitSizes);
     }
 
     /** A stage whose reads are not to be changed. */
     public ResultStage(StageId id, int tasks, List<ShuffleId> inputs, Determinism determinism, String name) {
-        this(id, tasks, inputs, List.of(), determinism, name);
+        this(id, tasks, inputs, List.of(), determinism, name, List.of());
     }
 
     @Override

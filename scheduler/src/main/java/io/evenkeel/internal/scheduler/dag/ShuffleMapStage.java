@@ -22,7 +22,8 @@ public record ShuffleMapStage(
         Determinism determinism,
         String name,
         ShuffleId output,
-        int reducers)
+        int reducers,
+        List<Long> splitSizes)
         implements StageSpec {
 
     /** Rejects negative counts and a stage that reads what it writes. */
@@ -32,6 +33,7 @@ public record ShuffleMapStage(
         }
         inputs = StageGraph.distinct(id, inputs);
         reads = List.copyOf(reads);
+        splitSizes = List.copyOf(splitSizes);
         if (inputs.contains(output)) {
             throw new IllegalArgumentException(id + " reads " + output + ", which it writes");
         }
@@ -46,7 +48,7 @@ public record ShuffleMapStage(
             String name,
             ShuffleId output,
             int reducers) {
-        this(id, tasks, inputs, List.of(), determinism, name, output, reducers);
+        this(id, tasks, inputs, List.of(), determinism, name, output, reducers, List.of());
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.exchange.NullKeys;
 import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
+import io.evenkeel.internal.optimizer.CoalesceScans;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -48,6 +50,7 @@ public final class StagePlanner {
     private final CodecRegistry codecs;
     private final AuxiliaryStages auxiliary;
     private final ExternalCache kept;
+    private final CoalesceScans scans;
     private final Map<ShuffleId, PlannedStage> byShuffle = new LinkedHashMap<>();
     private int nextStage;
 
@@ -58,7 +61,8 @@ public final class StagePlanner {
      * @param usesAuxiliaryStages whether operators get stages that can process their hot partitions first
      * @param kept the datasets that another engine caches
      */
-    public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages, ExternalCache kept) {
+    public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages, ExternalCache kept, CoalesceScans scans) {
+        this.scans = scans;
         this.codecs = codecs;
         this.auxiliary = new AuxiliaryStages(usesAuxiliaryStages, kept);
         this.kept = kept;
@@ -66,7 +70,7 @@ public final class StagePlanner {
 
     /** Creates a planner for executors that cache all datasets themselves. */
     public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages) {
-        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING);
+        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.OFF);
     }
 
     /** Creates a planner that has planned nothing yet, and that plans no stages for hot reducers. */
@@ -98,13 +102,19 @@ public final class StagePlanner {
             PartitionAction<Object, Object> action,
             List<PartitionIndex> partitions,
             CallSite callSite) {
-        Map<ShuffleId, PlannedStage> producers = producers(root);
+        Map<ShuffleId, PlannedStage> producers = producers(root, action.sight());
         StageSteps steps = StageSteps.upTo(root, kept);
         StageId id = new StageId(nextStage++);
         List<ReadSite> sites =
                 ReadSites.ofResult(id, read, action, partitions.size() == root.partitions(), auxiliary, kept);
         ResultStage result = new ResultStage(
-                id, root.partitions(), inputs(steps, sites), sites, root.determinism(), callSite.toString());
+                id,
+                root.partitions(),
+                inputs(steps, sites),
+                sites,
+                root.determinism(),
+                callSite.toString(),
+                action.sight() == PartitionVisibility.COUNT ? SplitSizes.of(root) : List.of());
         addAuxiliary(result, producers);
         TreeMap<ShuffleId, ShuffleMapStage> specs = new TreeMap<>();
         producers.forEach((shuffle, stage) -> specs.put(shuffle, (ShuffleMapStage) stage.spec()));
@@ -144,7 +154,7 @@ public final class StagePlanner {
     }
 
     /** Returns the stages that write the exchanges of a plan, each after those that it needs. */
-    private Map<ShuffleId, PlannedStage> producers(PlanNode root) {
+    private Map<ShuffleId, PlannedStage> producers(PlanNode root, PartitionVisibility sight) {
         List<PlanNode> order = PlanOrder.of(root, kept::inputs);
         Map<ShuffleId, NullKeys> nullKeys = new HashMap<>();
         for (PlanNode node : order) {
@@ -155,11 +165,15 @@ public final class StagePlanner {
                 }
             }
         }
-        Map<ShuffleId, PlannedStage> producers = new LinkedHashMap<>();
+        Map<ShuffleId, PlannedStage> producers =
+                new LinkedHashMap<>(); // Concurrent stages share the waves. A JDBC ledger expects the sums and the
+        // orders of earlier releases.
+        boolean mayCoalesce = sight != PartitionVisibility.NUMBERS
+                && order.stream().allMatch(node -> node.inputs().size() <= 1);
         for (PlanNode node : order) {
             if (node instanceof ExchangeNode exchange) {
                 NullKeys ofSide = Objects.requireNonNull(nullKeys.get(exchange.shuffle()), exchange::toString);
-                PlannedStage stage = producer(exchange, ofSide);
+                PlannedStage stage = producer(exchange, ofSide, mayCoalesce);
                 addAuxiliary(stage.spec(), producers);
                 producers.put(exchange.shuffle(), stage);
             }
@@ -185,20 +199,25 @@ public final class StagePlanner {
     }
 
     /** Returns the stage that writes an exchange. */
-    private PlannedStage producer(ExchangeNode exchange, NullKeys nullKeys) {
+    private PlannedStage producer(ExchangeNode exchange, NullKeys nullKeys, boolean mayCoalesce) {
         PlannedStage known = byShuffle.get(exchange.shuffle());
         if (known == null) {
-            StageSteps steps = StageSteps.upTo(exchange.input(), kept);
+            PlanNode rows =
+                    mayCoalesce && exchange.partitioning() instanceof Partitioning.Hash && nullKeys != NullKeys.SPREAD
+                            ? scans.inputOf(exchange)
+                            : exchange.input();
+            StageSteps steps = StageSteps.upTo(rows, kept);
             List<ReadSite> sites = ReadSites.ofMaps(exchange, nullKeys == NullKeys.SPREAD, auxiliary, kept);
             ShuffleMapStage spec = new ShuffleMapStage(
                     new StageId(nextStage++),
-                    exchange.input().partitions(),
+                    rows.partitions(),
                     inputs(steps, sites),
                     sites,
                     exchange.determinism(),
                     exchange.callSite().toString(),
                     exchange.shuffle(),
-                    exchange.partitions());
+                    exchange.partitions(),
+                    SplitSizes.of(rows));
             known = new PlannedStage(
                     spec,
                     new StageProgram(steps.steps(), output(exchange, nullKeys)),

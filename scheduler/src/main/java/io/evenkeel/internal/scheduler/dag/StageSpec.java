@@ -24,6 +24,9 @@ public sealed interface StageSpec permits ShuffleMapStage, ResultStage {
      */
     List<ReadSite> reads();
 
+    /** Returns the relative size of each task's split; empty unless they are known and matter. */
+    List<Long> splitSizes();
+
     /** Returns whether another run yields the same rows, as a function of the rows of the inputs. */
     Determinism determinism();
 

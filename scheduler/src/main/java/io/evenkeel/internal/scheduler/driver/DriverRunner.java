@@ -20,6 +20,8 @@ import io.evenkeel.internal.exec.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
+import io.evenkeel.internal.optimizer.CoalesceScans;
+import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -29,6 +31,7 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
+import io.evenkeel.internal.scheduler.dag.ExternalCache;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
@@ -105,8 +108,8 @@ public abstract class DriverRunner implements PlanRunner {
         this.events = events;
         this.broadcasts = new DriverBroadcasts(configuration);
         this.codecs = new CodecRegistry(loader, CodecSettings.from(configuration));
-        this.planner = new StagePlanner(codecs, rules.usesAuxiliaryStages());
         this.usesAuxiliaryStages = rules.usesAuxiliaryStages();
+        this.planner = newPlanner();
         this.readings = new DecidedReads(events);
         this.selector = Providers.writers(configuration);
         MemorySettings.from(configuration)
@@ -115,6 +118,14 @@ public abstract class DriverRunner implements PlanRunner {
         DecisionExecutor carrier = new DecisionExecutor(
                 events, stages, blocks, new ShuffleCounts(events, SketchSettings.from(configuration)), readings);
         this.loop = new DriverLoop(SchedulingSettings.from(configuration), rules, events, carrier);
+    }
+
+    private StagePlanner newPlanner() {
+        return new StagePlanner(
+                codecs,
+                usesAuxiliaryStages,
+                ExternalCache.NOTHING,
+                CoalesceScans.of(OptimizerSettings.from(configuration), this::slots));
     }
 
     /** Starts the first executors, and has them ended with the JVM. */
@@ -382,7 +393,7 @@ public abstract class DriverRunner implements PlanRunner {
 
     @Override
     public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
-        return StageExplanation.of(plan, remarks, codecs, usesAuxiliaryStages, selector, readings, this);
+        return StageExplanation.of(plan, remarks, newPlanner(), selector, readings, this);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.evenkeel.internal.scheduler.job;
 
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.PartitionIndex;
-import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
@@ -26,14 +25,14 @@ public final class StageExplanation {
      * Explains a plan.
      *
      * @param remarks returns the text to print after a node
+     * @param planner one that has planned nothing yet
      * @param readings how shuffles were read so far
      * @param runner reports the cached state of persisted datasets
      */
     public static String of(
             PlanNode plan,
             Function<PlanNode, String> remarks,
-            CodecRegistry codecs,
-            boolean usesAuxiliaryStages,
+            StagePlanner planner,
             ShuffleWriterSelector selector,
             DecidedReads readings,
             PlanRunner runner) {
@@ -41,8 +40,7 @@ public final class StageExplanation {
         List<PartitionIndex> all = IntStream.range(0, plan.partitions())
                 .mapToObj(PartitionIndex::new)
                 .toList();
-        PlannedJob planned = new StagePlanner(codecs, usesAuxiliaryStages)
-                .plan(new JobId(0), plan, nothing, all, new CallSite("explain", "the action"));
+        PlannedJob planned = planner.plan(new JobId(0), plan, nothing, all, new CallSite("explain", "the action"));
         return "Plan\n" + PlanText.of(plan, node -> inStore(node, remarks, runner)) + "Stages\n"
                 + StageText.of(planned.stages(), spec -> selector.choose(spec).reason(), readings::textOf);
     }

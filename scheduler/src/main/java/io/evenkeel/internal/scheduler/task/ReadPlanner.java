@@ -68,7 +68,7 @@ public final class ReadPlanner implements RuntimeStatistics {
                 decisions.accept(new Decision.ReadDecided(spec.id(), site, plan));
             }
         }
-        return StageReads.of(spec, plans);
+        return StageReads.of(spec, plans, rules.startsLargestFirst());
     }
 
     /** Decides on the stage that computes a dataset for another engine to store, and remembers its pieces. */

@@ -38,7 +38,9 @@ final class ResultStageState extends StageState {
 
     @Override
     void decided(StageReads reads) {
-        if (spec.reads().stream().anyMatch(site -> site.nestedAt().isEmpty())) {
+        boolean isWholeScan = !spec.splitSizes().isEmpty() && missing.size() == spec.tasks();
+        if (isWholeScan
+                || spec.reads().stream().anyMatch(site -> site.nestedAt().isEmpty())) {
             missing.clear();
             missing.addAll(reads.order());
             wanted = missing.size();

@@ -46,7 +46,7 @@ public final class StageReads {
      *
      * @param plans one for each of the stage's sites
      */
-    static StageReads of(StageSpec spec, List<ReadPlan> plans) {
+    static StageReads of(StageSpec spec, List<ReadPlan> plans, boolean ordersSplits) {
         List<Long> weights = new ArrayList<>();
         List<TaskReadSpec> slices = new ArrayList<>();
         BitSet siblings = new BitSet();
@@ -76,7 +76,11 @@ public final class StageReads {
         List<TaskReadSpec> adapted = asPlanned
                 ? List.of()
                 : slices.stream().map(slice -> slice.withNested(nested)).toList();
-        return new StageReads(largestFirst(weights), adapted, siblings, cutInputs);
+        return new StageReads(
+                largestFirst(ordersSplits && !spec.splitSizes().isEmpty() ? spec.splitSizes() : weights),
+                adapted,
+                siblings,
+                cutInputs);
     }
 
     private static void addNested(Map<NodeId, Map<Integer, List<TaskReadSpec>>> nested, NodeId node, ReadPlan plan) {

@@ -43,7 +43,8 @@ final class Workload {
                     someDeterminism(random),
                     "map",
                     new ShuffleId(shuffle),
-                    1 + random.nextInt(12));
+                    1 + random.nextInt(12),
+                    List.of());
             workload.slots += AdaptedReads.tasks(stage);
             workload.shuffles.add(stage);
         }
@@ -89,7 +90,8 @@ final class Workload {
                 inputs,
                 from > 0 ? List.of() : AdaptedReads.someSites(random, inputs, tasks, unordered()),
                 someDeterminism(random),
-                "result");
+                "result",
+                List.of());
         TreeMap<ShuffleId, ShuffleMapStage> producers = new TreeMap<>();
         inputs.forEach(input -> addProducers(input, producers));
         List<PartitionIndex> partitions =

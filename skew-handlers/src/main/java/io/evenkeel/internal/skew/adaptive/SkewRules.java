@@ -32,6 +32,11 @@ final class SkewRules implements AdaptiveRules {
     }
 
     @Override
+    public boolean startsLargestFirst() {
+        return settings.largestFirst();
+    }
+
+    @Override
     public ReadPlan plan(ReadSite site, RuntimeStatistics statistics) {
         return switch (site.role().kind()) {
             case MATERIALIZE -> new InPlaceRule(settings).materialize(site, statistics);

@@ -20,6 +20,7 @@ import io.evenkeel.internal.exec.broadcast.BroadcastValue;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.id.BroadcastId;
+import io.evenkeel.internal.optimizer.CoalesceScans;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -144,7 +145,7 @@ public final class SparkRunner implements PlanRunner {
         this.readings = new DecidedReads(events);
         AdaptiveRules rules = Providers.rules(configuration);
         this.usesAuxiliaryStages = rules.usesAuxiliaryStages();
-        this.planner = new StagePlanner(codecs, usesAuxiliaryStages, this::source);
+        this.planner = new StagePlanner(codecs, usesAuxiliaryStages, this::source, CoalesceScans.OFF);
         ReportedTasks reported = new ReportedTasks(
                 events, stages, codecs, loader, SketchSettings.from(configuration), rules, readings, this::slots);
         this.reports = new TaskReports(reported::take);
@@ -461,7 +462,8 @@ public final class SparkRunner implements PlanRunner {
 
     @Override
     public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
-        return StageExplanation.of(plan, remarks, codecs, usesAuxiliaryStages, selector, readings, this);
+        return StageExplanation.of(
+                plan, remarks, new StagePlanner(codecs, usesAuxiliaryStages), selector, readings, this);
     }
 
     @Override

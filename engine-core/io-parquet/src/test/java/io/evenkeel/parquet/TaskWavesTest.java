@@ -1,0 +1,145 @@
+package io.evenkeel.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.id.TaskAttemptId;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A job on five uneven splits keeps two slots busy, unless something depends on its partitions. */
+final class TaskWavesTest {
+    private static final long[] BOUNDS = {0, 300_000, 1_100_000, 2_200_000, 3_300_000, 4_400_000};
+    private static final int KEYS = 100;
+
+    record Sale(long id, long key) {}
+
+    record Total(long key, long sales) {}
+
+    @TempDir
+    private static Path directory;
+
+    private final List<TaskAttemptId> started = new CopyOnWriteArrayList<>();
+    private final EngineSession session = open("");
+    private final Dataset<Sale> sales = read(session);
+
+    @BeforeAll
+    static void writeInput() {
+        try (EngineSession writing = EngineSession.builder().master("local[2]").build()) {
+            Dataset<Long> ids = IntStream.range(1, BOUNDS.length)
+                    .mapToObj(file ->
+                            writing.range(BOUNDS[file - 1], BOUNDS[file]).coalesce(1))
+                    .reduce((one, other) -> one.union(other))
+                    .orElseThrow();
+            ParquetFiles.write(
+                            ids.map(id -> new Sale(id, id % KEYS)),
+                            directory.resolve("sales").toString())
+                    .compression(ParquetCompression.NONE)
+                    .saveRecords(Sale.class);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        session.close();
+    }
+
+    private EngineSession open(String excludedRules) {
+        return EngineSession.builder()
+                .master("local[2]")
+                .config("evenkeel.optimizer.excludedRules", excludedRules)
+                .config("evenkeel.stragglers.enabled", "false")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskStarted start) {
+                        started.add(start.task());
+                    }
+                })
+                .build();
+    }
+
+    private static Dataset<Sale> read(EngineSession from) {
+        return ParquetFiles.read(from, directory.resolve("sales").toString()).records(Sale.class);
+    }
+
+    private static KeyedDataset<Long, Long> counts(Dataset<Sale> rows) {
+        return rows.keyBy(Sale::key).aggregate(Aggregators.count());
+    }
+
+    private static Dataset<Total> totals(KeyedDataset<Long, Long> counts) {
+        return counts.map(count -> new Total(count.key(), count.value()));
+    }
+
+    /** Writes the totals, checks them, and returns the number of tasks in each stage. */
+    private List<Long> write(Dataset<Total> totals) {
+        String output = directory.resolve("totals").toString();
+        started.clear();
+        ParquetFiles.write(totals, output).overwrite(true).saveRecords(Total.class);
+        List<Long> tasks = tasksPerStage();
+        assertThat(ParquetFiles.read(session, output).records(Total.class).collect())
+                .containsExactlyInAnyOrderElementsOf(LongStream.range(0, KEYS)
+                        .mapToObj(key -> new Total(key, 44_000))
+                        .toList());
+        started.clear();
+        return tasks;
+    }
+
+    private List<Long> tasksPerStage() {
+        return List.copyOf(started.stream()
+                .collect(Collectors.groupingBy(TaskAttemptId::stage, LinkedHashMap::new, Collectors.counting()))
+                .values());
+    }
+
+    @Test
+    void bothStagesFillTheirWavesAndLaterActionsReuseTheShuffle() {
+        Dataset<Total> totals = totals(counts(sales));
+        assertThat(write(totals)).containsExactly(2L, 6L);
+        assertThat(totals.collect()).hasSize(KEYS);
+        assertThat(tasksPerStage()).hasSize(1);
+        assertThat(write(totals(counts(sales.filter(sale -> sale.id() >= 0))))).containsExactly(4L, 6L);
+    }
+
+    @Test
+    void aShuffleThatHasRunKeepsItsPartitions() {
+        Dataset<Total> totals = totals(counts(sales));
+        assertThat(totals.collect()).hasSize(KEYS);
+        assertThat(write(totals)).containsExactly(5L);
+    }
+
+    @Test
+    void observedPartitionsStay() {
+        assertThat(write(totals(counts(sales).withPartitions(5)))).containsExactly(2L, 5L);
+        assertThat(write(totals(counts(sales)).mapPartitions(rows -> rows))).containsExactly(2L, 5L);
+        assertThat(write(totals(counts(sales).semiJoin(counts(sales))))).endsWith(5L);
+        totals(counts(sales)).foreachPartition(rows -> {});
+        assertThat(tasksPerStage()).containsExactly(5L, 5L);
+    }
+
+    @Test
+    void theRulesCanBeExcluded() {
+        try (EngineSession plain = open("FillLastWave,CoalesceScans")) {
+            assertThat(write(totals(counts(read(plain))))).containsExactly(5L, 5L);
+        }
+    }
+
+    @Test
+    void theLargestSplitsStartFirst() {
+        ParquetFiles.write(
+                        sales.filter(sale -> sale.id() < 0),
+                        directory.resolve("none").toString())
+                .saveRecords(Sale.class);
+        assertThat(started).map(task -> task.partition().value()).containsExactly(2, 3, 4, 1, 0);
+    }
+}
