@@ -27,8 +27,8 @@ final class AsciiRegex {
 
     private AsciiRegex(Pattern pattern, MatchMode mode) {
         RegexParser parser = new RegexParser(pattern);
-        this.root =
-                parser.parse(mode == MatchMode.WHOLE ? new RegexNode.Anchor(true, RegexNode.ACCEPT) : RegexNode.ACCEPT);
+        RegexNode accept = new RegexNode.Accept();
+        this.root = parser.parse(mode == MatchMode.WHOLE ? new RegexNode.Anchor(true, accept) : accept);
         this.searches = mode == MatchMode.ANYWHERE && !(root instanceof RegexNode.Anchor anchor && !anchor.isEnd());
         this.names = parser.names;
         this.bounds = new int[2 * (pattern.matcher("").groupCount() + 1)];

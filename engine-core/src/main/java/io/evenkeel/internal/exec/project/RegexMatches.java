@@ -157,7 +157,7 @@ final class RegexMatches {
 
     private void markPresent(int bound, Selection selection, long[] into) {
         for (int i = 0; i < selection.count; i++) {
-            into[selection.rows[i]] = ~bounds[selection.position(i) * width + bound] >>> (Integer.SIZE - 1);
+            into[selection.rows[i]] = bounds[selection.position(i) * width + bound] < 0 ? 0 : 1;
         }
     }
 

@@ -12,14 +12,12 @@ sealed interface RegexNode {
     /** The number of ASCII characters, and so the length of a table. */
     int ASCII = 128;
 
-    /** The end of the pattern. */
-    RegexNode ACCEPT = new Accept();
-
     /** Returns the characters with which the rest of a match can start; null if they are not known. */
     default boolean @Nullable [] first() {
         return null;
     }
 
+    /** The end of the pattern. */
     record Accept() implements RegexNode {}
 
     /** The start or the end of the string. */

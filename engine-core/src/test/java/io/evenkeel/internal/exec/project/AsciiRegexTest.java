@@ -44,7 +44,7 @@ final class AsciiRegexTest {
     private static final List<String> COUNTS = List.of(
             "", "", "", "", "?", "*", "+", "??", "*?", "+?", "?+", "*+", "{2}", "{0}", "{1,}", "{0,2}", "{1,3}?");
 
-    private static String pick(Random random, List<String> choices) {
+    private static <T> T pick(Random random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
@@ -85,7 +85,7 @@ final class AsciiRegexTest {
                 Pattern pattern = Pattern.compile(
                         pick(random, List.of("", "", "(?i)", "(?s)")) + pattern(random, 0),
                         round % 7 == 0 ? Pattern.CASE_INSENSITIVE : 0);
-                MatchMode mode = MatchMode.values()[round % 3];
+                MatchMode mode = pick(random, List.of(MatchMode.values()));
                 Optional<AsciiRegex> regex = AsciiRegex.of(pattern, mode);
                 supported += regex.isPresent() ? 1 : 0;
                 for (int texts = 0; texts < 20 && regex.isPresent(); texts++) {
