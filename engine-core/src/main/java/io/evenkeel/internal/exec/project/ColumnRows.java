@@ -34,8 +34,8 @@ public final class ColumnRows {
     public static final int FEWEST_ROWS = 1 << 9;
 
     /**
-     * A scan of text lines passes this many rows singly before it offers batches. A task of few, slow rows can then be split
-     * at any of them, and a small job generates no code.
+     * A scan of text lines passes up to this many rows singly before it offers batches. A task of few, slow rows can
+     * then be split at any of them, and a small job generates no code.
      */
     public static final int SINGLE_ROWS_FIRST = 1 << 12;
 

@@ -101,6 +101,6 @@ public final class TextFileSource implements FileSource<String> {
 
     @Override
     public Records<String> open(Serializable split, TaskContext context) {
-        return new TextRecords(new LinesOfSplit((TextSplit) split, options, bufferBytes, context));
+        return TextRecords.of((TextSplit) split, new LinesOfSplit((TextSplit) split, options, bufferBytes, context));
     }
 }

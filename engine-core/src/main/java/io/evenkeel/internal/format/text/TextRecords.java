@@ -11,8 +11,23 @@ import java.io.IOException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of one split as rows. Confined to the task's thread; closes the lines. */
-record TextRecords(LinesOfSplit lines) implements Records<String>, Divisible {
+/**
+ * The lines of one split as rows. Confined to the task's thread; closes the lines.
+ *
+ * @param singleRows how many are passed on singly before the first batch
+ */
+record TextRecords(LinesOfSplit lines, int singleRows) implements Records<String>, Divisible {
+    /** A split of this size needs the code for batches anyway, so the JIT need not compile that for single rows too. */
+    private static final long LARGE_BYTES = 16 << 20;
+
+    private static final int SINGLE_ROWS_IF_LARGE = 1 << 7;
+
+    static TextRecords of(TextSplit split, LinesOfSplit lines) {
+        long bytes = split.pieces().stream()
+                .mapToLong(piece -> piece.piece().length())
+                .sum();
+        return new TextRecords(lines, bytes < LARGE_BYTES ? ColumnRows.SINGLE_ROWS_FIRST : SINGLE_ROWS_IF_LARGE);
+    }
 
     @Override
     public boolean tryAdvance(Sink<? super String> sink) throws Exception {
@@ -27,7 +42,7 @@ record TextRecords(LinesOfSplit lines) implements Records<String>, Divisible {
     public boolean forEachRemaining(Sink<? super String> sink) throws Exception {
         LineBatches batches = null;
         for (long count = 1; lines.advance(); count++) {
-            if (count == ColumnRows.SINGLE_ROWS_FIRST && sink instanceof ColumnSink columns) {
+            if (count == singleRows && sink instanceof ColumnSink columns) {
                 batches = new LineBatches(lines, columns);
             }
             if (!sink.accept(lines.line()) || (batches != null && !batches.offer())) {
@@ -45,7 +60,7 @@ record TextRecords(LinesOfSplit lines) implements Records<String>, Divisible {
     @Override
     public @Nullable InputSlice detach(long rows, long maxBytes) {
         Function<TaskContext, LinesOfSplit> block = lines.detach(rows, maxBytes);
-        return block == null ? null : context -> new TextRecords(block.apply(context));
+        return block == null ? null : context -> new TextRecords(block.apply(context), singleRows);
     }
 
     @Override
