@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.stats.LongAccumulator;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,6 +117,44 @@ final class TaskWavesTest {
         Dataset<Total> totals = totals(counts(sales));
         assertThat(totals.collect()).hasSize(KEYS);
         assertThat(write(totals)).containsExactly(5L);
+    }
+
+    @Test
+    void noLaterActionRepeatsAnImpureFunction() {
+        LongAccumulator calls = session.longAccumulator("calls");
+        Dataset<Total> totals = totals(counts(sales))
+                .map(total -> {
+                    calls.add(1);
+                    return total;
+                })
+                .distinct();
+        assertThat(write(totals)).endsWith(5L);
+        assertThat(totals.cache().collect()).hasSize(KEYS);
+        assertThat(tasksPerStage()).containsExactly(5L);
+        assertThat(calls.value()).isEqualTo(KEYS);
+        assertThat(write(totals(sales.keyBy(Sale::key).mapValues(sale -> 1L).reduceByKey((one, other) -> {
+                    calls.add(1);
+                    return one + other;
+                }))))
+                .endsWith(5L);
+    }
+
+    @Test
+    void rowsThatDependOnAnOrderAreTheSameInLaterActions() {
+        String output = directory.resolve("chosen").toString();
+        for (Dataset<Total> rows : List.of(
+                totals(counts(sales)).distinctBy(total -> total.key() % 30),
+                totals(counts(sales))
+                        .map(Total::key)
+                        .distinct()
+                        .zipWithUniqueId()
+                        .map(row -> new Total(row.key(), row.value())))) {
+            ParquetFiles.write(rows, output).overwrite(true).saveRecords(Total.class);
+            assertThat(rows.cache().collect())
+                    .containsExactlyInAnyOrderElementsOf(ParquetFiles.read(session, output)
+                            .records(Total.class)
+                            .collect());
+        }
     }
 
     @Test

@@ -15,10 +15,11 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the scan of a map stage evenly among fewer tasks than it has partitions, so that they fill whole waves of the task slots. It acts when the stage is
- * planned, and changes the partitions of no dataset. Immutable.
+ * Divides the scan of a map stage evenly among fewer tasks than it has partitions, so that they fill whole waves of the
+ * task slots. It acts when the stage is planned, and changes the partitions of no dataset. Immutable.
  *
- * <p>An aggregation gets half as many waves, because each task builds a hash table and shuffles its groups. Fewer waves balance less well, however, so no operator may then drop or multiply rows.
+ * <p>An aggregation gets half as many waves, because each task builds a hash table and shuffles its groups. Fewer waves
+ * balance less well, however, so no operator may then drop or multiply rows.
  *
  * @param slots returns the number of task slots, or 0 if the rule is off
  */
@@ -33,7 +34,10 @@ public record CoalesceScans(IntSupplier slots) {
         return settings.isEnabled(RuleName.COALESCE_SCANS) ? new CoalesceScans(slots) : OFF;
     }
 
-    /** Returns the input of an exchange with one partition for each map task. A row's reducer must not depend on its task. */
+    /**
+     * Returns the input of an exchange with one partition for each map task. A row's reducer must not depend on its
+     * task.
+     */
     public PlanNode inputOf(ExchangeNode exchange) {
         Deque<PipeNode> pipes = new ArrayDeque<>();
         PlanNode rows = exchange.input();

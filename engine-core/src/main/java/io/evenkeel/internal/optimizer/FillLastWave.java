@@ -10,8 +10,10 @@ import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.UnionNode;
+import io.evenkeel.internal.plan.ValueRouting;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +22,13 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * Rounds the number of reducers up to a multiple of the task slots. Hash partitions take about equally long, so five of them occupy two slots for as long as six do.
+ * Rounds the number of reducers up to a multiple of the task slots. Hash partitions take about equally long, so five of
+ * them occupy two slots for as long as six do.
  *
- * <p>A dataset keeps its partition count, on which programs and JDBC ledgers rely. The rule applies only where nothing observes the partitions, and only for an action that writes files,
- * since a later one that needs the planned partitions has to shuffle again. A shuffle that has run is reused in either form. Thread-safe: synchronized collections.
+ * <p>A dataset keeps its partition count, on which programs and JDBC ledgers rely, so the rule applies only where
+ * nothing observes the partitions. A later plan that does repeats the shuffle and all after it, which must therefore
+ * call only pure functions and return the same rows. To keep that rare, only an action that writes files resizes an
+ * exchange, and others reuse the form that has run. Thread-safe: synchronized collections.
  */
 final class FillLastWave extends OptionalRule {
     /** With more waves, or smaller files, the idle slots cost too little. */
@@ -66,6 +71,9 @@ final class FillLastWave extends OptionalRule {
             return plan;
         }
         List<PlanNode> nodes = PlanOrder.of(plan);
+        if (nodes.stream().noneMatch(node -> node instanceof ReduceNode && pays(node))) {
+            return plan;
+        }
         Set<PlanNode> observed = withObservedPartitions(nodes);
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             boolean resizes = node instanceof ReduceNode
@@ -80,9 +88,7 @@ final class FillLastWave extends OptionalRule {
         Set<PlanNode> observed = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
-            if (node instanceof ExchangeNode exchange
-                    ? exchange.partitioning() instanceof Partitioning.RoundRobin
-                    : observed.contains(node) || !takesAnyPartitions(node)) {
+            if (observed.contains(node) || !takesAnyPartitions(node)) {
                 observed.addAll(node.inputs());
             }
         }
@@ -95,6 +101,8 @@ final class FillLastWave extends OptionalRule {
         } else if (node instanceof MergeNode merge) {
             return merge.operator() instanceof MergeOperator.ReduceInPlace
                     && merge.inputs().size() == 1;
+        } else if (node instanceof ExchangeNode exchange) {
+            return ignoresOrder(exchange) && isPure(exchange);
         }
         return node instanceof UnionNode || node instanceof ReduceNode;
     }
@@ -112,11 +120,24 @@ final class FillLastWave extends OptionalRule {
         return exchange.partitioning() instanceof Partitioning.Hash hash
                 && !hash.isCountExplicit()
                 && !executed.contains(exchange)
-                && exchange.determinism() != Determinism.INDETERMINATE
+                && (exchange.input().determinism() == Determinism.DETERMINATE || ignoresOrder(exchange))
+                && isPure(exchange);
+    }
+
+    private static boolean ignoresOrder(ExchangeNode exchange) {
+        return exchange.determinism() != Determinism.INDETERMINATE
+                && exchange.combiner().filter(ValueRouting::isExact).isPresent();
+    }
+
+    private static boolean isPure(ExchangeNode exchange) {
+        return exchange.combiner().stream()
+                        .allMatch(combiner -> combiner.isDeferrable() || Purity.isPureCombiner(combiner))
                 && ScannedBeans.hasPureRowFunctions(exchange);
     }
 
-    /** The exchanges of one operator must keep equal counts, although a cluster may have grown since one was planned. */
+    /**
+     * The exchanges of one operator must keep equal counts, although a cluster may have grown since one was planned.
+     */
     private List<PlanNode> resize(List<PlanNode> exchanges) {
         int planned = exchanges.get(0).partitions();
         Partitioning filled = new Partitioning.Hash(planned + Math.floorMod(-planned, context.waveSize()));

@@ -89,7 +89,8 @@ public final class ValueRouting {
         return !keepsValues && node.determinism() != Determinism.DETERMINATE;
     }
 
-    private static boolean isExact(Combiner<?, ?> combiner) {
+    /** Returns whether the result of a combiner is the same for any order of its values. */
+    public static boolean isExact(Combiner<?, ?> combiner) {
         if (combiner instanceof PartsCombiner<?> several) {
             return several.parts().stream().allMatch(part -> isExact(part.combiner()));
         }
