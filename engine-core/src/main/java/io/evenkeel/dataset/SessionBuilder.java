@@ -23,6 +23,7 @@ import io.evenkeel.internal.event.log.ShownLog;
 import io.evenkeel.internal.lambda.AsmPreloader;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunnerFactory;
+import io.evenkeel.internal.preload.Preloader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class SessionBuilder {
      */
     public EngineSession build() {
         PlainLogging.useIfNothingIsChosen();
-        AsmPreloader preloader = AsmPreloader.start();
+        Preloader preloader = AsmPreloader.start();
         try {
             MergedServices.requireAll(EngineSession.class.getClassLoader());
             return open(ApplicationLoader.of(CALLERS.getCallerClass()));

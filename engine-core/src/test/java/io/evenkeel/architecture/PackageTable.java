@@ -31,6 +31,7 @@ final class PackageTable {
         "optimizer.rule: config " + BASE,
         "stats: codec error function id",
         "command:",
+        "preload:",
         "codec.compression:",
         // run by the build
         "prelink: codec",
@@ -39,9 +40,9 @@ final class PackageTable {
         "shuffle.sketch: codec config " + BASE,
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
-        "lambda: broadcast stats codec " + BASE,
+        "lambda: preload broadcast stats codec " + BASE,
         "vector: codec memory " + BASE,
-        "hash: vector codec " + BASE,
+        "hash: vector memory codec " + BASE,
         "spill: codec.compression vector storage memory codec config stats " + BASE,
         "codegen: lambda optimizer.rule hash vector codec memory config " + BASE,
         "exec.project: codegen lambda hash vector codec memory " + BASE,
@@ -103,15 +104,15 @@ final class PackageTable {
         "task: straggler  exec.window exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda optimizer.rule spill hash vector exec.project codegen broadcast exec.broadcast plan.adapt plan operator exec.operator shuffle.sketch exec.aggregate shuffle.read shuffle.format shuffle sort cache"
                 + " storage memory codec config event stats "
                 + BASE,
-        "optimizer: codec format.scan exec.window optimizer.rule lambda plan checkpoint file format.file packing format.compression operator exec.operator exec.aggregate exec.project codegen storage "
+        "optimizer: config codec format.scan exec.window optimizer.rule lambda plan checkpoint file format.file packing format.compression operator exec.operator exec.aggregate exec.project codegen storage "
                 + BASE,
         // the public API
-        "dataset: codegen exec.project exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
+        "dataset: preload codegen exec.project exec.window exec.join sort format.predicate exec.group optimizer lambda optimizer.rule aggregate broadcast exec.broadcast checkpoint task exec.result plan jdbc format.jdbc format.csv format.json text format.text packing format.compression file format.file storage.store operator exec.operator shuffle.sketch"
                 + " exec.aggregate shuffle codec memory storage config event.log event stats "
                 + BASE,
         "inspect: command dataset format.text format.file " + BASE,
         // formats with libraries of their own
-        "parquet: format.table inspect format.predicate format.scan exec.project codegen vector packing format.compression codec.compression dataset text format.text file format.file storage.store operator exec.operator codec config stats "
+        "parquet: preload memory format.table inspect format.predicate format.scan exec.project codegen vector packing format.compression codec.compression dataset text format.text file format.file storage.store operator exec.operator codec config stats "
                 + BASE,
         "iceberg: format.jdbc format.table parquet broadcast inspect dataset format.predicate format.text file format.file storage.store operator exec.operator config stats "
                 + BASE,

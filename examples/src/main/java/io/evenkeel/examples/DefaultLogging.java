@@ -4,7 +4,6 @@ import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -55,10 +54,10 @@ public final class DefaultLogging extends ContextAwareBase implements Configurat
 
     /** The same configuration as {@code conf/logback.xml}. */
     private static void logWarnings(LoggerContext loggers) {
-        PatternLayoutEncoder encoder = new RedactingEncoder();
+        RedactingEncoder encoder = new RedactingEncoder();
         encoder.setContext(loggers);
         encoder.setPattern("%d{HH:mm:ss} %-5level %logger{1}: %msg%n");
-        encoder.start();
+        encoder.startLazily();
 
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(loggers);

@@ -6,6 +6,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.parquet.ParquetFormat;
+import io.evenkeel.internal.parquet.WriterPreloader;
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;
@@ -116,6 +117,6 @@ public final class ParquetOutput<R> {
     private <T> void save(Dataset<T> saved, RowClass type) {
         ParquetFormat<T> format = new ParquetFormat<>(
                 type, compression, rowGroup.bytes(), partitionColumns, sparkCompatible, DecimalTypes.NONE);
-        saved.saveFiles(directory, format, partitionColumns, mode);
+        WriterPreloader.during(format, () -> saved.saveFiles(directory, format, partitionColumns, mode));
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.internal.preload.Preloader;
 import java.io.IOException;
 import java.io.InputStream;
 import org.objectweb.asm.ClassReader;
@@ -8,7 +9,6 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads ASM on a second thread while a session starts. Its class files are too old for the JVM's class data archive, so
@@ -17,35 +17,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class AsmPreloader {
 
-    private final Thread thread = new Thread(AsmPreloader::load, "evenkeel-preload");
-
     private AsmPreloader() {}
 
-    /** Starts loading. The caller must call {@link #await}. */
-    public static AsmPreloader start() {
-        AsmPreloader preloader = new AsmPreloader();
-        preloader.thread.start();
-        return preloader;
+    /** Starts loading. The caller must call {@link Preloader#await}. */
+    public static Preloader start() {
+        return Preloader.start(AsmPreloader::load);
     }
 
     /** Reads, analyses and writes one small class. */
-    private static void load() {
+    private static void load() throws IOException, AnalyzerException {
         try (InputStream bytes = AsmPreloader.class.getResourceAsStream("AsmPreloader.class")) {
             ClassNode node = new ClassNode();
             new ClassReader(bytes).accept(node, 0);
             new Analyzer<>(new BasicInterpreter()).analyze(node.name, node.methods.get(0));
             node.accept(new ClassWriter(ClassWriter.COMPUTE_MAXS));
-        } catch (IOException | AnalyzerException | RuntimeException | LinkageError e) {
-            LoggerFactory.getLogger(AsmPreloader.class).debug("Cannot preload ASM; it is loaded on first use", e);
-        }
-    }
-
-    /** Waits until the thread has ended. */
-    public void await() {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

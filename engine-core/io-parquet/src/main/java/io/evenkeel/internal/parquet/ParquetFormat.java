@@ -84,6 +84,10 @@ public record ParquetFormat<R>(
 
     @Override
     public RowWriter<R> open(OutputStream target, TaskContext context) throws IOException {
+        return open(target);
+    }
+
+    RowWriter<R> open(OutputStream target) throws IOException {
         WriteTypes types = new WriteTypes(sparkCompatible, decimals);
         return ParquetRowWriter.open(columnsOf(type, leftOut, types), types, compression, rowGroupBytes, target);
     }
