@@ -24,6 +24,7 @@ import io.evenkeel.record.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -34,14 +35,14 @@ public final class ParquetInput {
 
     private final EngineSession session;
     private final String path;
-    private final int minPartitions;
+    private final OptionalInt minPartitions;
     private final Optional<ConditionNode> where;
 
     ParquetInput(EngineSession session, String path) {
-        this(session, path, session.defaultPartitions(), Optional.empty());
+        this(session, path, OptionalInt.empty(), Optional.empty());
     }
 
-    private ParquetInput(EngineSession session, String path, int minPartitions, Optional<ConditionNode> where) {
+    private ParquetInput(EngineSession session, String path, OptionalInt minPartitions, Optional<ConditionNode> where) {
         this.session = session;
         this.path = path;
         this.minPartitions = minPartitions;
@@ -50,7 +51,7 @@ public final class ParquetInput {
 
     /** Sets the minimum number of partitions. There are never more partitions than row groups. */
     public ParquetInput minPartitions(int partitions) {
-        return new ParquetInput(session, path, partitions, where);
+        return new ParquetInput(session, path, OptionalInt.of(partitions), where);
     }
 
     /**
@@ -139,16 +140,17 @@ public final class ParquetInput {
     private <R> Dataset<R> read(Function<Footers, RowShape<R>> shape, Optional<ConditionNode> selection) {
         TextSettings settings = TextSettings.from(session.configuration());
         try {
-            return session.read(ParquetSource.of(
-                    path,
-                    files -> {
-                        new SparkSettingChecks(session.configuration(), files).checkTypes();
-                        return shape.apply(files);
-                    },
-                    selection,
-                    minPartitions,
-                    settings.minSplitSize().bytes(),
-                    settings.maxSplitSize().bytes()));
+            return session.read(ParquetSource.<R>of(
+                            path,
+                            files -> {
+                                new SparkSettingChecks(session.configuration(), files).checkTypes();
+                                return shape.apply(files);
+                            },
+                            selection,
+                            minPartitions.orElseGet(session::defaultPartitions),
+                            settings.minSplitSize().bytes(),
+                            settings.maxSplitSize().bytes())
+                    .withMinTasks(minPartitions.orElse(1)));
         } catch (EngineException e) {
             throw SparkResultSettings.explain(session.configuration(), e);
         }

@@ -3,6 +3,7 @@ package io.evenkeel.parquet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
@@ -180,5 +181,29 @@ final class TaskWavesTest {
                         directory.resolve("none").toString())
                 .saveRecords(Sale.class);
         assertThat(started).map(task -> task.partition().value()).containsExactly(2, 3, 4, 1, 0);
+    }
+
+    @Test
+    void anImpureInputOfAnAggregateIsNotRepeated() {
+        LongAccumulator calls = session.longAccumulator("calls");
+        Dataset<Total> totals = sales.aggregateBy(
+                FieldAggregators.key(Sale::key),
+                FieldAggregators.sumLong(sale -> {
+                    calls.add(1);
+                    return 1;
+                }),
+                Total::new);
+        assertThat(write(totals)).endsWith(5L);
+        assertThat(totals.cache().collect()).hasSize(KEYS);
+        assertThat(calls.value()).isEqualTo(4_400_000);
+    }
+
+    @Test
+    void aScanKeepsTheTasksThatWereAskedFor() {
+        Dataset<Sale> rows = ParquetFiles.read(
+                        session, directory.resolve("sales").toString())
+                .minPartitions(4)
+                .records(Sale.class);
+        assertThat(write(totals(counts(rows)))).startsWith(5L);
     }
 }

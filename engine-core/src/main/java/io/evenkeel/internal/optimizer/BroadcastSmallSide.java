@@ -75,10 +75,12 @@ final class BroadcastSmallSide extends OptionalRule {
         if (nodes.stream().noneMatch(InPlaceReductions::isShufflingJoin)) {
             return plan;
         }
-        Set<PlanNode> observed = withObservedPartitions(
+        Set<PlanNode> observed = ObservedPartitions.of(
                 nodes,
-                request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
-        Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
+                request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES,
+                BroadcastSmallSide::observesInputs);
+        Set<PlanNode> counted = ObservedPartitions.of(
+                nodes, request.sight() != PartitionVisibility.NONE, BroadcastSmallSide::observesInputs);
         Map<PlanNode, PlanNode> joinBelow = new HashMap<>();
         nodes.forEach(
                 node -> InPlaceReductions.joinBelowAggregation(node).ifPresent(join -> joinBelow.put(node, join)));
@@ -159,21 +161,6 @@ final class BroadcastSmallSide extends OptionalRule {
             }
             return computed.shuffleJoin(node, inputs).orElseGet(() -> copies.withInputs(node, inputs));
         });
-    }
-
-    /** Returns the nodes whose partitioning the action or a downstream operator depends on. */
-    private static Set<PlanNode> withObservedPartitions(List<PlanNode> nodes, boolean isRootObserved) {
-        Set<PlanNode> observed = new HashSet<>();
-        if (isRootObserved) {
-            observed.add(nodes.get(nodes.size() - 1));
-        }
-        for (int i = nodes.size() - 1; i >= 0; i--) {
-            PlanNode node = nodes.get(i);
-            if (observesInputs(node, observed.contains(node))) {
-                observed.addAll(node.inputs());
-            }
-        }
-        return observed;
     }
 
     private static boolean observesInputs(PlanNode node, boolean isObserved) {

@@ -1,7 +1,10 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.config.ApplicationSettings;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
@@ -11,6 +14,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.SourceNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +33,23 @@ public record CoalesceScans(IntSupplier slots) {
     /** More cores are likely to differ in speed, which takes a second wave of tasks to balance. */
     private static final int MAX_SLOTS_FOR_ONE_WAVE = 4;
 
-    /** Returns the rule as the settings enable it. */
-    public static CoalesceScans of(OptimizerSettings settings, IntSupplier slots) {
-        return settings.isEnabled(RuleName.COALESCE_SCANS) ? new CoalesceScans(slots) : OFF;
+    /** Returns the rule as the settings enable it. A parallelism that the user has set turns it off. */
+    public static CoalesceScans of(Configuration configuration, IntSupplier slots) {
+        return OptimizerSettings.from(configuration).isEnabled(RuleName.COALESCE_SCANS)
+                        && ApplicationSettings.from(configuration).defaultParallelism() <= 0
+                ? new CoalesceScans(slots)
+                : OFF;
+    }
+
+    /**
+     * Returns the rule for one job. It is off if stages run concurrently and so share the waves, and for a JDBC ledger,
+     * which expects the sums and the orders of earlier releases.
+     */
+    public CoalesceScans forJob(List<PlanNode> nodes, PartitionVisibility sight) {
+        return sight != PartitionVisibility.NUMBERS
+                        && nodes.stream().allMatch(node -> node.inputs().size() <= 1)
+                ? this
+                : OFF;
     }
 
     /**
@@ -41,9 +59,7 @@ public record CoalesceScans(IntSupplier slots) {
     public PlanNode inputOf(ExchangeNode exchange) {
         Deque<PipeNode> pipes = new ArrayDeque<>();
         PlanNode rows = exchange.input();
-        while (rows instanceof PipeNode pipe
-                && !pipe.operator().seesPartitions()
-                && !AssignSampleOffsets.isSample(pipe)) {
+        while (rows instanceof PipeNode pipe && ObservedPartitions.isIndifferent(pipe)) {
             pipes.push(pipe);
             rows = pipe.input();
         }

@@ -15,7 +15,6 @@ import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.internal.plan.ValueRouting;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +73,8 @@ final class FillLastWave extends OptionalRule {
         if (nodes.stream().noneMatch(node -> node instanceof ReduceNode && pays(node))) {
             return plan;
         }
-        Set<PlanNode> observed = withObservedPartitions(nodes);
+        Set<PlanNode> observed =
+                ObservedPartitions.of(nodes, false, (node, isObserved) -> isObserved || !takesAnyPartitions(node));
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             boolean resizes = node instanceof ReduceNode
                     && Collections.disjoint(observed, node.inputs())
@@ -84,20 +84,9 @@ final class FillLastWave extends OptionalRule {
         });
     }
 
-    private static Set<PlanNode> withObservedPartitions(List<PlanNode> nodes) {
-        Set<PlanNode> observed = new HashSet<>();
-        for (int i = nodes.size() - 1; i >= 0; i--) {
-            PlanNode node = nodes.get(i);
-            if (observed.contains(node) || !takesAnyPartitions(node)) {
-                observed.addAll(node.inputs());
-            }
-        }
-        return observed;
-    }
-
     private static boolean takesAnyPartitions(PlanNode node) {
         if (node instanceof PipeNode pipe) {
-            return !pipe.operator().seesPartitions() && !AssignSampleOffsets.isSample(pipe);
+            return ObservedPartitions.isIndifferent(pipe);
         } else if (node instanceof MergeNode merge) {
             return merge.operator() instanceof MergeOperator.ReduceInPlace
                     && merge.inputs().size() == 1;
@@ -130,8 +119,7 @@ final class FillLastWave extends OptionalRule {
     }
 
     private static boolean isPure(ExchangeNode exchange) {
-        return exchange.combiner().stream()
-                        .allMatch(combiner -> combiner.isDeferrable() || Purity.isPureCombiner(combiner))
+        return exchange.combiner().stream().allMatch(Purity::isPureCombiner)
                 && ScannedBeans.hasPureRowFunctions(exchange);
     }
 

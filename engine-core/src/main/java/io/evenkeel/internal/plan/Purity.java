@@ -3,6 +3,7 @@ package io.evenkeel.internal.plan;
 import io.evenkeel.internal.exec.aggregate.AllNumbers;
 import io.evenkeel.internal.exec.aggregate.CoMomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Extremum;
 import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
@@ -45,7 +46,7 @@ public final class Purity {
      */
     private static boolean isPureAggregatorStep(Object function) {
         Class<?> type = function.getClass();
-        if (function instanceof Selection.Extreme) {
+        if (function instanceof Selection.Extreme || function instanceof Extremum) {
             return true;
         } else if (!type.isHidden() || !AGGREGATOR_PACKAGES.contains(type.getPackageName())) {
             return false;

@@ -43,6 +43,7 @@ public final class ParquetSource<R> implements FileSource<R> {
     private final String findings;
     private final transient @Nullable List<Split> splits;
     private final transient @Nullable PrunedFiles files;
+    private final int minTasks;
 
     /** The input of one partition. */
     record Split(List<RowGroups> parts) implements Serializable {
@@ -57,7 +58,8 @@ public final class ParquetSource<R> implements FileSource<R> {
         }
     }
 
-    private ParquetSource(String input, InputRows<R> rows) {
+    private ParquetSource(String input, InputRows<R> rows, int minTasks) {
+        this.minTasks = minTasks;
         this.input = input;
         this.shape = rows.shape();
         this.findings = rows.findings();
@@ -101,7 +103,17 @@ public final class ParquetSource<R> implements FileSource<R> {
                     ErrorCode.INVALID_ARGUMENT, "at least 1 partition is required, not " + minPartitions);
         }
         return new ParquetSource<>(
-                input, InputRows.of(input, shape, where, minPartitions, minSplitBytes, maxSplitBytes));
+                input, InputRows.of(input, shape, where, minPartitions, minSplitBytes, maxSplitBytes), 1);
+    }
+
+    /** Returns a source that is not {@link #coalesced} to fewer tasks than this. */
+    public ParquetSource<R> withMinTasks(int tasks) {
+        return with(splits(), tasks);
+    }
+
+    private ParquetSource<R> with(List<Split> others, int tasks) {
+        return new ParquetSource<>(
+                input, new InputRows<>(shape, Objects.requireNonNull(files), others, findings), tasks);
     }
 
     /** Returns how the rows of a file are read. */
@@ -210,7 +222,7 @@ public final class ParquetSource<R> implements FileSource<R> {
     @Override
     public Optional<RowSource<R>> coalesced(int count) {
         double mean = (double) totalRows / count;
-        if (mean < MIN_COALESCED_ROWS || shape instanceof FilteredShape) {
+        if (count < minTasks || mean < MIN_COALESCED_ROWS || shape instanceof FilteredShape) {
             return Optional.empty();
         }
         List<List<RowGroups>> parts =
@@ -225,8 +237,7 @@ public final class ParquetSource<R> implements FileSource<R> {
         }
         List<Split> fewer = parts.stream().map(Split::new).toList();
         return fewer.stream().allMatch(split -> split.rows() <= MAX_IMBALANCE * mean)
-                ? Optional.of(new ParquetSource<>(
-                        input, new InputRows<>(shape, Objects.requireNonNull(files), fewer, findings)))
+                ? Optional.of(with(fewer, minTasks))
                 : Optional.empty();
     }
 

@@ -165,15 +165,12 @@ public final class StagePlanner {
                 }
             }
         }
-        Map<ShuffleId, PlannedStage> producers =
-                new LinkedHashMap<>(); // Concurrent stages share the waves. A JDBC ledger expects the sums and the
-        // orders of earlier releases.
-        boolean mayCoalesce = sight != PartitionVisibility.NUMBERS
-                && order.stream().allMatch(node -> node.inputs().size() <= 1);
+        Map<ShuffleId, PlannedStage> producers = new LinkedHashMap<>();
+        CoalesceScans scansOfJob = scans.forJob(order, sight);
         for (PlanNode node : order) {
             if (node instanceof ExchangeNode exchange) {
                 NullKeys ofSide = Objects.requireNonNull(nullKeys.get(exchange.shuffle()), exchange::toString);
-                PlannedStage stage = producer(exchange, ofSide, mayCoalesce);
+                PlannedStage stage = producer(exchange, ofSide, scansOfJob);
                 addAuxiliary(stage.spec(), producers);
                 producers.put(exchange.shuffle(), stage);
             }
@@ -199,13 +196,12 @@ public final class StagePlanner {
     }
 
     /** Returns the stage that writes an exchange. */
-    private PlannedStage producer(ExchangeNode exchange, NullKeys nullKeys, boolean mayCoalesce) {
+    private PlannedStage producer(ExchangeNode exchange, NullKeys nullKeys, CoalesceScans scansOfJob) {
         PlannedStage known = byShuffle.get(exchange.shuffle());
         if (known == null) {
-            PlanNode rows =
-                    mayCoalesce && exchange.partitioning() instanceof Partitioning.Hash && nullKeys != NullKeys.SPREAD
-                            ? scans.inputOf(exchange)
-                            : exchange.input();
+            PlanNode rows = exchange.partitioning() instanceof Partitioning.Hash && nullKeys != NullKeys.SPREAD
+                    ? scansOfJob.inputOf(exchange)
+                    : exchange.input();
             StageSteps steps = StageSteps.upTo(rows, kept);
             List<ReadSite> sites = ReadSites.ofMaps(exchange, nullKeys == NullKeys.SPREAD, auxiliary, kept);
             ShuffleMapStage spec = new ShuffleMapStage(

@@ -21,7 +21,6 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.optimizer.CoalesceScans;
-import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -122,10 +121,7 @@ public abstract class DriverRunner implements PlanRunner {
 
     private StagePlanner newPlanner() {
         return new StagePlanner(
-                codecs,
-                usesAuxiliaryStages,
-                ExternalCache.NOTHING,
-                CoalesceScans.of(OptimizerSettings.from(configuration), this::slots));
+                codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.of(configuration, this::slots));
     }
 
     /** Starts the first executors, and has them ended with the JVM. */
