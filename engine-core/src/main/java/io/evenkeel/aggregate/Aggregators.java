@@ -171,7 +171,7 @@ public final class Aggregators {
     /** Counts the distinct values exactly, comparing them like keys. Retains all distinct values. */
     @SuppressWarnings("unchecked") // the size is a Long
     public static <V> Aggregator<V, Long> countDistinct() {
-        SerializableFunction<Object, ?> size = new StateFunction(DistinctCount::size, Long.class);
+        SerializableFunction<Object, ?> size = new StateFunction(DistinctCount::size, Long.class, false);
         return Aggregator.<V, V, Object, Long>of(
                         SameValue.function(),
                         Combiners.untyped(DistinctSet.COUNTING),

@@ -112,8 +112,9 @@ public final class FieldAggregators {
 
     /** Sums a numeric field as doubles. The rounding error depends on the order of the values. */
     public static <V> Aggregator<V, Double> sumDouble(SerializableFunction<? super V, ? extends Number> field) {
+        ElementAt first = new ElementAt(0);
         return builtIn(asDouble(field), MomentsCombiner.NULLABLE_SUM, state -> {
-            double sum = ((double[]) state)[0];
+            double sum = (Double) first.apply(state);
             return Moments.isNull(sum) ? null : (Object) sum;
         });
     }
@@ -136,9 +137,11 @@ public final class FieldAggregators {
 
     /** Computes the mean of a numeric field. */
     public static <V> Aggregator<V, Double> average(SerializableFunction<? super V, ? extends Number> field) {
+        ElementAt sum = new ElementAt(0);
+        ElementAt count = new ElementAt(1);
         return builtIn(asDouble(field), MomentsCombiner.NULLABLE_AVERAGE, state -> {
-            double[] sumAndCount = (double[]) state;
-            return sumAndCount[1] == 0 ? null : (Object) (sumAndCount[0] / sumAndCount[1]);
+            double values = (Double) count.apply(state);
+            return values == 0 ? null : (Object) ((Double) sum.apply(state) / values);
         });
     }
 
@@ -177,7 +180,7 @@ public final class FieldAggregators {
     private static <V, R> Aggregator<V, R> builtIn(
             SerializableFunction<? super V, ?> input, Combiner<?, ?> combiner, SerializableFunction<Object, ?> finish) {
         return Aggregator.skippingNull(
-                input, combiner, new StateFunction(finish, FieldType.of(finish).type()));
+                input, combiner, new StateFunction(finish, FieldType.of(finish).type(), true));
     }
 
     private static double real(Object state, int index) {
@@ -189,13 +192,13 @@ public final class FieldAggregators {
     /** Computes the smallest value of a field. */
     public static <V, C extends Comparable<?>> Aggregator<V, C> min(
             SerializableFunction<? super V, ? extends C> field) {
-        return builtIn(field, new Extremum(false).combiner(), best -> best);
+        return Aggregator.skippingNull(field, new Extremum(false).combiner(), SameValue.function());
     }
 
     /** Computes the largest value of a field. */
     public static <V, C extends Comparable<?>> Aggregator<V, C> max(
             SerializableFunction<? super V, ? extends C> field) {
-        return builtIn(field, new Extremum(true).combiner(), best -> best);
+        return Aggregator.skippingNull(field, new Extremum(true).combiner(), SameValue.function());
     }
 
     /**
@@ -215,7 +218,7 @@ public final class FieldAggregators {
 
     private static <V, R> Aggregator<V, R> extreme(
             SerializableFunction<? super V, ?> field, SerializableFunction<? super V, ?> order, boolean isMax) {
-        return builtIn(
+        return Aggregator.skippingNull(
                 (V value) -> new Pair<>(order.apply(value), field.apply(value)),
                 new Selection.Extreme(isMax).combiner(),
                 best -> best == null ? null : ((Pair<?, ?>) best).value());

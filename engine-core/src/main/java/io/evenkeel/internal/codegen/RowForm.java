@@ -331,6 +331,11 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
+        public int arrayLength() {
+            return isUnchangingArray() ? parts.size() : -1;
+        }
+
+        @Override
         public boolean hasTypedColumn(String name) {
             return schema != null
                     && schema.has(name)

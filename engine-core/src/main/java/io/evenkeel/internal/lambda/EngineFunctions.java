@@ -41,6 +41,12 @@ final class EngineFunctions {
             return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
         }
         if (function instanceof StateFunction state) {
+            if (state.isTraced()
+                    && findings.path != null
+                    && argument instanceof Input stored
+                    && findings.shapeOf(stored) != null) {
+                return Optional.empty();
+            }
             Optional<Value> column = state.function() instanceof ElementAt element
                     ? apply(element, argument, findings, values)
                     : Optional.empty();

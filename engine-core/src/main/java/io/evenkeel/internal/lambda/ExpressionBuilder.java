@@ -41,6 +41,9 @@ final class ExpressionBuilder {
     /** The operators from {@code IADD} on, each of which has four opcodes. */
     private static final List<String> ARITHMETIC = List.of("+", "-", "*", "/", "%");
 
+    /** Those from {@code ISHL} on, each of which has two. */
+    private static final List<String> BITWISE = List.of("<<", ">>", ">>>", "&", "|", "^");
+
     private static final Set<String> DATE_GETTERS =
             Set.of("getYear", "getMonth", "getMonthValue", "getDayOfMonth", "getDayOfYear", "getDayOfWeek");
     private static final Set<String> TIME_GETTERS = Set.of("toLocalDate", "getHour", "getMinute");
@@ -130,6 +133,9 @@ final class ExpressionBuilder {
         } else if (opcode == Opcodes.AALOAD && left instanceof Expression parts) {
             Value element = path.traversal == null ? null : path.traversal.elementAt(parts, right);
             return element != null ? element : ofSplit(Expression.SPLIT_PART, String.class, parts, List.of(right));
+        }
+        if (opcode >= Opcodes.ISHL && opcode <= Opcodes.LXOR) {
+            return operator(BITWISE.get((opcode - Opcodes.ISHL) / 2), Primitives.onStack(left.type()), left, right);
         }
         return opcode >= Opcodes.IADD && opcode <= Opcodes.DREM
                 ? operator(ARITHMETIC.get((opcode - Opcodes.IADD) / 4), Primitives.onStack(left.type()), left, right)

@@ -30,6 +30,11 @@ public interface InputShape extends ClassScopedCache.Key {
         return false;
     }
 
+    /** Returns the length of such arrays, or -1 if it is unknown. */
+    default int arrayLength() {
+        return -1;
+    }
+
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);

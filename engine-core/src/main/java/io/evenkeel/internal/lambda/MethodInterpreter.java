@@ -265,6 +265,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         int opcode = next.getOpcode();
         ExpressionBuilder expressions = findings.expressions();
         Value known = expressions == null ? null : expressions.unary(next, value);
+        known = known == null && opcode == Opcodes.ARRAYLENGTH ? knownLength(value) : known;
         if (known != null) {
             return known;
         } else if (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S) {
@@ -314,7 +315,9 @@ final class MethodInterpreter extends Interpreter<Value> {
         int opcode = next.getOpcode();
         ExpressionBuilder expressions = findings.expressions();
         Value known = expressions == null ? null : expressions.binary(opcode, left, right);
-        known = known == null && opcode == Opcodes.AALOAD ? knownElement(left, next.getPrevious()) : known;
+        known = known == null && opcode == Opcodes.AALOAD
+                ? knownElement(left, constantIndex(right, next.getPrevious()))
+                : known;
         if (known != null) {
             return known;
         } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
@@ -345,18 +348,31 @@ final class MethodInterpreter extends Interpreter<Value> {
         return values.compute(isBitwise ? NUMBERS.get((opcode - Opcodes.ISHL) % 2) : int.class, left, right);
     }
 
-    /** Returns the element of an unchanging input array if an instruction pushes a constant index; otherwise null. */
-    private @Nullable Value knownElement(Value array, AbstractInsnNode index) {
-        if (!(array instanceof Value.Input input)
-                || index.getOpcode() < Opcodes.ICONST_0
-                || index.getOpcode() > Opcodes.ICONST_5) {
+    /** Returns a value that is known or was just pushed as a small constant; otherwise -1. */
+    private static int constantIndex(Value index, AbstractInsnNode previous) {
+        if (index instanceof Value.Constant constant) {
+            return constant.number().intValue();
+        }
+        int opcode = previous.getOpcode();
+        return opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ICONST_5 ? opcode - Opcodes.ICONST_0 : -1;
+    }
+
+    /** Returns an element of an unchanging input array; otherwise null. */
+    private @Nullable Value knownElement(Value array, int index) {
+        if (!(array instanceof Value.Input input) || index < 0) {
             return null;
         }
         InputShape shape = findings.shapeOf(input);
-        String element = PartsRead.element(index.getOpcode() - Opcodes.ICONST_0);
+        String element = PartsRead.element(index);
         return shape != null && shape.isUnchangingArray() && shape.part(element) != null
                 ? findings.typed(input.part(element, Object.class))
                 : null;
+    }
+
+    /** Returns the length of such an array on a traced path; otherwise null. */
+    private @Nullable Value knownLength(Value array) {
+        InputShape shape = findings.path != null && array instanceof Value.Input input ? findings.shapeOf(input) : null;
+        return shape == null || shape.arrayLength() < 0 ? null : new Value.Constant(shape.arrayLength(), int.class);
     }
 
     private static boolean isEnum(Value value) {

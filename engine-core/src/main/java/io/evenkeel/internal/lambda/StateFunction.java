@@ -7,13 +7,14 @@ import io.evenkeel.function.SerializableFunction;
  * analysis could not prove because it reads arrays or lists. Immutable.
  *
  * @param resultType a class of all results other than null; if it is scalar, they can be stored in a column
+ * @param isTraced whether a {@link Trace} follows its bytecode for a state in columns, so that it can be vectorised
  */
-public record StateFunction(SerializableFunction<Object, ?> function, Class<?> resultType)
+public record StateFunction(SerializableFunction<Object, ?> function, Class<?> resultType, boolean isTraced)
         implements SerializableFunction<Object, Object> {
 
     /** Creates a function with results of any class. */
     public StateFunction(SerializableFunction<Object, ?> function) {
-        this(function, Object.class);
+        this(function, Object.class, false);
     }
 
     @Override

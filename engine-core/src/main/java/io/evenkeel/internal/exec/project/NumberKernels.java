@@ -62,6 +62,15 @@ final class NumberKernels {
             case "*(long,long)" -> (left, right) -> left * right;
             case "/(long,long)" -> (left, right) -> left / right;
             case "%(long,long)" -> (left, right) -> left % right;
+            case "<<(int,int)" -> (left, right) -> (int) (left << (right & (Integer.SIZE - 1)));
+            case ">>(int,int)" -> (left, right) -> (int) left >> right;
+            case ">>>(int,int)" -> (left, right) -> (int) left >>> right;
+            case "<<(long,int)" -> (left, right) -> left << right;
+            case ">>(long,int)" -> (left, right) -> left >> right;
+            case ">>>(long,int)" -> (left, right) -> left >>> right;
+            case "&(int,int)", "&(long,long)" -> (left, right) -> left & right;
+            case "|(int,int)", "|(long,long)" -> (left, right) -> left | right;
+            case "^(int,int)", "^(long,long)" -> (left, right) -> left ^ right;
             case "+(double,double)" -> (left, right) -> bits(real(left) + real(right));
             case "-(double,double)" -> (left, right) -> bits(real(left) - real(right));
             case "*(double,double)" -> (left, right) -> bits(real(left) * real(right));
@@ -96,6 +105,7 @@ final class NumberKernels {
                 (left, right) -> bits(Math.min(real(left), real(right)));
             case "Math.max(double,double)", "Double.max(double,double)" ->
                 (left, right) -> bits(Math.max(real(left), real(right)));
+            case "Double.doubleToRawLongBits(double)" -> (word, unused) -> word;
             case "Math.floor(double)" -> (word, unused) -> bits(Math.floor(real(word)));
             case "Math.ceil(double)" -> (word, unused) -> bits(Math.ceil(real(word)));
             case "Math.sqrt(double)" -> (word, unused) -> bits(Math.sqrt(real(word)));

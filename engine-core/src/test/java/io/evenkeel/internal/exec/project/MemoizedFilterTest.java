@@ -89,7 +89,7 @@ final class MemoizedFilterTest {
         assertThat(check(sales, sale -> calls.incrementAndGet() > 0 && sale.day() == null))
                 .isZero();
         assertThat(calls).hasValue(2 * ROWS);
-        assertThat(check(sales, sale -> (sale.id() & 1) == 0 && sale.day() == null))
+        assertThat(check(sales, sale -> (float) sale.id() % 2 == 0 && sale.day() == null))
                 .isZero();
         assertThat(check(sales, sale -> !sale.isPaid())).isZero();
     }

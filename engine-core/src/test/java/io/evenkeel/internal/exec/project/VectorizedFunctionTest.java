@@ -466,4 +466,13 @@ final class VectorizedFunctionTest {
                         rows.computed(Projections.untyped(function), 1).orElseThrow()))
                 .containsExactly(true, false, false);
     }
+
+    @Test
+    void bitOperatorsMaskTheirDistancesAndKeepSigns() {
+        assertVectorized(List.of(
+                sale -> Pair.of(sale.id() << sale.quantity(), (long) ((int) sale.id() << sale.quantity())),
+                sale -> Pair.of(sale.id() >> sale.quantity(), (long) ((int) sale.id() >> sale.quantity())),
+                sale -> Pair.of(sale.id() >>> sale.quantity(), (long) ((int) sale.id() >>> sale.quantity())),
+                sale -> Pair.of((sale.id() & -256) | 3, ~sale.quantity() ^ (int) sale.id())));
+    }
 }
