@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RandomOperator;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
+import io.evenkeel.internal.optimizer.ReuseExchange;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
@@ -56,13 +57,32 @@ final class Reductions {
         if (!operator.traits().emitsKeys()
                 || sides.stream().noneMatch(side -> side.staysInPlace(session, partitioning))) {
             List<ExchangeNode> exchanges = new ArrayList<>();
-            sides.forEach(side -> exchanges.add(exchange(session, site, side, partitioning)));
+            for (Side side : sides) {
+                exchanges.add(reusing(
+                        session,
+                        exchange(session, site, side, partitioning),
+                        operator,
+                        sides,
+                        exchanges.size(),
+                        false));
+            }
             return new ReduceNode(session.newNode(), site, exchanges, operator);
         }
         List<PlanNode> inputs = new ArrayList<>();
         List<KeyedSide> projections = new ArrayList<>();
         for (Side side : sides) {
-            Side placed = side.staysInPlace(session, partitioning) ? side : brought(session, site, side, partitioning);
+            Side placed = side.staysInPlace(session, partitioning)
+                    ? side
+                    : brought(
+                            session,
+                            site,
+                            reusing(
+                                    session,
+                                    exchange(session, site, side, partitioning),
+                                    operator,
+                                    sides,
+                                    inputs.size(),
+                                    true));
             inputs.add(placed.rows());
             projections.add(new KeyedSide(placed.key(), placed.value()));
         }
@@ -70,12 +90,28 @@ final class Reductions {
         return new MergeNode(session.newNode(), site, inputs, new ReduceInPlace(operator, projections, combines));
     }
 
-    private static Side brought(EngineSession session, CallSite site, Side side, Partitioning partitioning) {
-        ReduceOperator reads = side.combiner()
+    /** Applies {@link ReuseExchange} to the exchange of one side. */
+    private static ExchangeNode reusing(
+            EngineSession session,
+            ExchangeNode created,
+            ReduceOperator operator,
+            List<Side> sides,
+            int side,
+            boolean isInPlace) {
+        if (!(operator instanceof ReduceOperator.AnyJoin join)) {
+            return created;
+        }
+        ReuseExchange.Reader reader = new ReuseExchange.Reader(join.type(), side, isInPlace);
+        return session.optimizer()
+                .reuseExchange()
+                .ofJoin(created, reader, sides.get(1 - side).rows());
+    }
+
+    private static Side brought(EngineSession session, CallSite site, ExchangeNode exchange) {
+        ReduceOperator reads = exchange.combiner()
                 .<ReduceOperator>map(ReduceOperator.Aggregate::new)
                 .orElse(new ReduceOperator.Pairs());
-        PlanNode pairs =
-                new ReduceNode(session.newNode(), site, List.of(exchange(session, site, side, partitioning)), reads);
+        PlanNode pairs = new ReduceNode(session.newNode(), site, List.of(exchange), reads);
         return Side.ofPairs(
                 pairs,
                 new KeyedSide(

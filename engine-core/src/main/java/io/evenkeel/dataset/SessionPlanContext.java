@@ -55,18 +55,21 @@ final class SessionPlanContext implements PlanContext {
     @Override
     public ExchangeNode exchangeLike(
             ExchangeNode original, PlanNode input, SerializableFunction<?, ?> key, SerializableFunction<?, ?> value) {
-        return session.exchange(original.callSite(), input, key, value, original.partitioning(), original.combiner());
+        ExchangeNode copy =
+                session.exchange(original.callSite(), input, key, value, original.partitioning(), original.combiner());
+        return session.optimizer().reuseExchange().ofCopy(copy, original);
     }
 
     @Override
     public ExchangeNode exchangeLike(ExchangeNode original, Partitioning partitioning) {
-        return session.exchange(
+        ExchangeNode copy = session.exchange(
                 original.callSite(),
                 original.input(),
                 original.key(),
                 original.value(),
                 partitioning,
                 original.combiner());
+        return session.optimizer().reuseExchange().ofCopy(copy, original);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner;
@@ -86,6 +87,9 @@ final class Explanation {
         List<String> applied = new ArrayList<>();
         if (nodes.stream().anyMatch(RemoveRedundantExchange::produced)) {
             applied.add(RuleName.REMOVE_REDUNDANT_EXCHANGE.displayName());
+        }
+        if (nodes.stream().anyMatch(node -> node instanceof ExchangeNode exchange && exchange.isReused())) {
+            applied.add(RuleName.REUSE_EXCHANGE.displayName());
         }
         for (Rule rule : rules) {
             if ((rule instanceof PruneColumns && prunesScans) || nodes.stream().anyMatch(rule::produced)) {

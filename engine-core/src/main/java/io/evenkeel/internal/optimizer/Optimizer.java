@@ -20,6 +20,7 @@ public final class Optimizer {
     private final JoinDecisions joins = new JoinDecisions();
     private final FixedNodes fixed = new FixedNodes(caches);
     private final RemoveRedundantExchange removeRedundantExchange;
+    private final ReuseExchange reuseExchange;
     private final Rule useCachedData;
     private final Rule pruneColumns;
     private final BroadcastSmallSide broadcastSmallSide;
@@ -30,6 +31,7 @@ public final class Optimizer {
     public Optimizer(OptimizerSettings settings, PlanContext context) {
         this.settings = settings;
         this.removeRedundantExchange = new RemoveRedundantExchange(settings);
+        this.reuseExchange = new ReuseExchange(settings);
         this.useCachedData = new UseCachedData(caches, new NodeCopies(context, joins), context, this::pruneCacheInput);
         this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins), fixed);
         this.assignSampleOffsets = new AssignSampleOffsets(context);
@@ -103,6 +105,10 @@ public final class Optimizer {
 
     public RemoveRedundantExchange removeRedundantExchange() {
         return removeRedundantExchange;
+    }
+
+    public ReuseExchange reuseExchange() {
+        return reuseExchange;
     }
 
     private PlanNode execute(List<Rule> selected, PlanNode plan, Request request) {

@@ -6,6 +6,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stage boundary: rows of the input are split into key and value, combined if the reader aggregates, and written for
@@ -20,6 +21,9 @@ public final class ExchangeNode extends PlanNode {
     private final SerializableFunction<Object, Object> value;
     private final Partitioning partitioning;
     private final Optional<Combiner<Object, Object>> combiner;
+
+    /** The exchange that owns the shuffle, which is deleted once that is unreachable; null if this one does. */
+    private final @Nullable ExchangeNode reused;
 
     /**
      * Ends a stage after a node.
@@ -37,6 +41,19 @@ public final class ExchangeNode extends PlanNode {
             SerializableFunction<Object, Object> value,
             Partitioning partitioning,
             Optional<Combiner<Object, Object>> combiner) {
+        this(id, shuffle, callSite, input, key, value, partitioning, combiner, null);
+    }
+
+    private ExchangeNode(
+            NodeId id,
+            ShuffleId shuffle,
+            CallSite callSite,
+            PlanNode input,
+            SerializableFunction<Object, Object> key,
+            SerializableFunction<Object, Object> value,
+            Partitioning partitioning,
+            Optional<Combiner<Object, Object>> combiner,
+            @Nullable ExchangeNode reused) {
         super(
                 id,
                 callSite,
@@ -48,6 +65,19 @@ public final class ExchangeNode extends PlanNode {
         this.value = value;
         this.partitioning = partitioning;
         this.combiner = combiner;
+        this.reused = reused;
+    }
+
+    /**
+     * Returns this exchange with the shuffle of another, which must write the same rows for the same kind of reader.
+     */
+    public ExchangeNode reusing(ExchangeNode other) {
+        return new ExchangeNode(id(), other.shuffle, callSite(), input(), key, value, partitioning, combiner, other);
+    }
+
+    /** Returns whether it has the shuffle of an earlier exchange. */
+    public boolean isReused() {
+        return reused != null;
     }
 
     public PlanNode input() {

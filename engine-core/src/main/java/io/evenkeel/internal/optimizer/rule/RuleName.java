@@ -3,6 +3,7 @@ package io.evenkeel.internal.optimizer.rule;
 /** The optimizer rules that can be turned off. Rewrites that correct results depend on are not listed. */
 public enum RuleName {
     REMOVE_REDUNDANT_EXCHANGE("RemoveRedundantExchange"),
+    REUSE_EXCHANGE("ReuseExchange"),
     PRUNE_COLUMNS("PruneColumns"),
     BROADCAST_SMALL_SIDE("BroadcastSmallSide"),
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
