@@ -259,7 +259,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
         @Override
         public void recycle() {
             if (phase == Phase.READING_BUFFER) { // after a spill, the last batch may be the merger's
-                batch.recycle();
+                batch.recycleFlat();
             }
         }
 

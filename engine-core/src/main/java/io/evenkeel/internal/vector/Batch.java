@@ -429,7 +429,7 @@ public final class Batch {
     }
 
     /** Stops sharing flat dictionaries, so that their owners may reuse them. */
-    void ownFlatDictionaries() {
+    public void ownFlatDictionaries() {
         for (Leaf leaf : leaves) {
             leaf.column().ownFlatDictionary(size);
         }
@@ -440,6 +440,14 @@ public final class Batch {
         size = 0;
         for (Leaf leaf : leaves) {
             leaf.column().recycle();
+        }
+    }
+
+    /** Works like {@link #recycle}, except that dictionaries that are not flat stay valid. */
+    public void recycleFlat() {
+        size = 0;
+        for (Leaf leaf : leaves) {
+            leaf.column().recycleFlat();
         }
     }
 

@@ -13,7 +13,10 @@ public interface BatchSource extends Closeable {
     @Nullable
     Batch next() throws IOException;
 
-    /** Declares that nothing refers to the last batch's dictionaries any more, so that the next one may reuse their memory. */
+    /**
+     * Declares that nothing refers to the last batch's flat dictionaries any more, so that the next one may reuse their
+     * memory.
+     */
     default void recycle() {}
 
     /** Returns the values of these pairs. Closing the result closes this source. */

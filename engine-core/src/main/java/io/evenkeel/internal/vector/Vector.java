@@ -376,6 +376,11 @@ public final class Vector {
         use(null);
     }
 
+    void recycleFlat() {
+        ownsDictionary &= dictionary.isFlat();
+        recycle();
+    }
+
     int longestValue() {
         return dictionary().longest();
     }

@@ -63,7 +63,7 @@ final class ShuffleSource implements BatchSource {
     @Override
     public void recycle() {
         if (last != null) {
-            last.recycle();
+            last.recycleFlat();
         }
     }
 

@@ -44,6 +44,8 @@ final class BuildSide {
                 break;
             }
             block.add(pending);
+            block.ownFlatDictionaries();
+            input.recycle();
         }
     }
 

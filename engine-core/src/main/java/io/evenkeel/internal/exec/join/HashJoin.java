@@ -161,13 +161,21 @@ public final class HashJoin implements BatchSource {
 
     private BatchSource open(JoinInput input) {
         BatchSource rows = input.rows().get();
-        return () -> {
-            checkCancelled.run();
-            Batch batch = rows.next();
-            if (batch == null) {
-                rows.close(); // releases its buffers while the join continues
+        return new BatchSource() {
+            @Override
+            public @Nullable Batch next() throws IOException {
+                checkCancelled.run();
+                Batch batch = rows.next();
+                if (batch == null) {
+                    rows.close(); // releases its buffers while the join continues
+                }
+                return batch;
             }
-            return batch;
+
+            @Override
+            public void recycle() {
+                rows.recycle();
+            }
         };
     }
 

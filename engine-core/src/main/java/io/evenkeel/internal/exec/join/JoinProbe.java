@@ -12,8 +12,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass of the probe side over a {@link JoinTable}. For each probe batch it emits the matches and then the unmatched rows. Build
- * rows that are emitted on their own come at the end. Confined to the task's thread.
+ * One pass of the probe side over a {@link JoinTable}. For each probe batch it emits the matches and then the unmatched
+ * rows. Build rows that are emitted on their own come at the end. A flat dictionary of the output is valid until the
+ * next batch. Confined to the task's thread.
  */
 final class JoinProbe implements BatchSource {
     private final JoinSpec spec;
@@ -85,6 +86,7 @@ final class JoinProbe implements BatchSource {
     }
 
     private void readProbeBatch() throws IOException {
+        input.recycle();
         Batch rows = input.next();
         boolean[] hasMatch = marks;
         probe = rows;

@@ -87,6 +87,14 @@ final class JoinTable {
         }
     }
 
+    /** Stops sharing flat dictionaries with the pairs that were added. */
+    void ownFlatDictionaries() {
+        values.ownFlatDictionaries();
+        if (rowKeys != null) {
+            rowKeys.ownFlatDictionaries();
+        }
+    }
+
     private Batch firstOfEachKey(Batch pairs) {
         int count = 0;
         for (int row = 0; row < pairs.size(); row++) {

@@ -23,9 +23,6 @@ public final class BatchReader implements Records<Object> {
 
     private @Nullable ColumnRows rows;
 
-    /** Whether a sink has taken vectors of the current batch, whose dictionaries it may retain. */
-    private boolean hasSharedVectors;
-
     private int size;
     private int next;
     private long total;
@@ -66,9 +63,7 @@ public final class BatchReader implements Records<Object> {
 
     private int offer(ColumnSink sink) throws Exception {
         Batch current = Objects.requireNonNull(batch);
-        int reached = viewOf(current.rowType()).of(current).offer(next, sink);
-        hasSharedVectors |= reached != next;
-        return reached;
+        return viewOf(current.rowType()).of(current).offer(next, sink);
     }
 
     private Object nextRow() {
@@ -79,15 +74,13 @@ public final class BatchReader implements Records<Object> {
         if (next < size) {
             return true;
         }
-        if (!hasSharedVectors) {
-            input.recycle();
-        }
+        input.recycle();
         Batch read = input.next();
         if (read == null) {
             return false;
         }
         batch = read;
-        hasSharedVectors = false;
+
         size = read.size();
         next = 0;
         total += size;

@@ -14,7 +14,7 @@ public interface ColumnSink extends Sink<Object> {
 
     /**
      * Consumes a prefix of the rows. The caller passes the rest to {@link #accept}. The sink must copy what it retains
-     * of the vectors and of their flat dictionaries, whose memory a scan reuses.
+     * of the vectors and of their flat dictionaries, whose memory the source reuses.
      *
      * @return the number of rows consumed, or its complement if the sink wants no more
      * @throws FailedRowException if a function failed at one of them

@@ -4,10 +4,12 @@ import static io.evenkeel.internal.spill.TestBatches.source;
 import static io.evenkeel.internal.spill.TestBatches.typeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.testing.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +56,7 @@ class BatchReaderTest {
     }
 
     @Test
-    void aBatchIsRecycledOnlyIfNoSinkHasTakenItsVectors() throws Exception {
+    void eachBatchIsRecycledOnceTheSinkIsDoneWithIt() throws Exception {
         List<String> events = new ArrayList<>();
         Iterator<Integer> taken = List.of(0, ColumnRows.FEWEST_ROWS, 1, 0, 1).iterator();
         ColumnSink sink = new ColumnSink() {
@@ -88,6 +90,31 @@ class BatchReaderTest {
         reader.forEachRemaining(sink);
         assertThat(reader.tryAdvance(sink)).isFalse();
 
-        assertThat(events).endsWith("declined", "recycled", "taken", "taken", "declined", "recycled", "taken");
+        assertThat(events)
+                .containsSequence(
+                        "declined",
+                        "recycled",
+                        "taken",
+                        "recycled",
+                        "taken",
+                        "recycled",
+                        "declined",
+                        "recycled",
+                        "taken",
+                        "recycled");
+    }
+
+    @Test
+    void aSinkMayRetainADictionaryThatIsNotFlat() {
+        Batch rows = new Batch(RowType.of(TestBatches.CODECS.forValue("")));
+        for (String text : List.of("one", "two")) {
+            BatchBuilder builder = BatchBuilder.ofValues(TestBatches.CODECS);
+            builder.add(text);
+            rows.append(builder.build());
+        }
+        Dictionary retained = rows.column(0).dictionary();
+        rows.recycleFlat();
+        assertThat(retained.isFlat()).isFalse();
+        assertThat(retained.decode(2)).isEqualTo("two");
     }
 }
