@@ -1,6 +1,7 @@
 package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.Vector;
@@ -31,26 +32,26 @@ final class BinaryKeyTable extends GroupByHash {
     private final int[] oneGroup = new int[1];
 
     /** @param normalises false to compare floating-point numbers by their bits */
-    BinaryKeyTable(RowType type, boolean normalises) {
-        this(type, normalises, new PackedKeys(type.columns()));
+    BinaryKeyTable(RowType type, boolean normalises, SpareArrays arrays) {
+        this(type, normalises, new PackedKeys(type.columns(), arrays), arrays);
     }
 
-    private BinaryKeyTable(RowType type, boolean normalises, PackedKeys packed) {
-        this(type, packed);
+    private BinaryKeyTable(RowType type, boolean normalises, PackedKeys packed, SpareArrays arrays) {
+        this(type, packed, arrays);
         List<RowType> leaves = new ArrayList<>();
         addLeaves(type, leaves);
         for (int column = 0; column < words.length; column++) {
             RowType leaf = leaves.get(column);
             if (leaf.kind() == RowType.Kind.ENCODED) {
-                values[column] = new DistinctValues(leaf.ownCodec());
+                values[column] = new DistinctValues(leaf.ownCodec(), arrays);
             } else if (normalises && leaf.kind() == RowType.Kind.NUMBER && KeyKind.of(leaf) == KeyKind.NORMALISED) {
                 floating[column] = new FloatingColumn(leaf.type() == float.class);
             }
         }
     }
 
-    private BinaryKeyTable(RowType type, PackedKeys packed) {
-        super(type);
+    private BinaryKeyTable(RowType type, PackedKeys packed, SpareArrays arrays) {
+        super(type, arrays);
         this.packed = packed;
         Class<?> value = type.withoutNull().type();
         this.integerClass = value == int.class ? Integer.class : value == long.class ? Long.class : null;
@@ -70,12 +71,32 @@ final class BinaryKeyTable extends GroupByHash {
     @Override
     public GroupByHash cleared() {
         packed.clear();
-        return new BinaryKeyTable(type, Arrays.stream(floating).anyMatch(Objects::nonNull), packed);
+        releaseValues();
+        return new BinaryKeyTable(type, Arrays.stream(floating).anyMatch(Objects::nonNull), packed, arrays);
+    }
+
+    @Override
+    public void release() {
+        packed.release();
+        releaseValues();
+    }
+
+    private void releaseValues() {
+        for (DistinctValues distinct : values) {
+            if (distinct != null) {
+                distinct.release();
+            }
+        }
+    }
+
+    @Override
+    public void expect(int groups) {
+        packed.expect(groups);
     }
 
     @Override
     public GroupByHash view() {
-        BinaryKeyTable view = new BinaryKeyTable(type, packed.view());
+        BinaryKeyTable view = new BinaryKeyTable(type, packed.view(), SpareArrays.NONE);
         for (int column = 0; column < words.length; column++) {
             DistinctValues distinct = values[column];
             FloatingColumn numbers = floating[column];

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.HashSlots;
@@ -29,18 +30,23 @@ final class DictionaryKeyTable extends GroupByHash {
     /** Null until strings arrive as objects. */
     private @Nullable RecentStrings recent;
 
-    DictionaryKeyTable(RowType type) {
-        this(type, new DistinctValues(type.ownCodec()));
+    DictionaryKeyTable(RowType type, SpareArrays arrays) {
+        this(type, new DistinctValues(type.ownCodec(), arrays), arrays);
     }
 
-    private DictionaryKeyTable(RowType type, DistinctValues values) {
-        super(type);
+    private DictionaryKeyTable(RowType type, DistinctValues values, SpareArrays arrays) {
+        super(type, arrays);
         this.values = values;
     }
 
     @Override
     public GroupByHash view() {
-        return new DictionaryKeyTable(type, new DistinctValues(values));
+        return new DictionaryKeyTable(type, new DistinctValues(values), SpareArrays.NONE);
+    }
+
+    @Override
+    public void release() {
+        values.release();
     }
 
     @Override

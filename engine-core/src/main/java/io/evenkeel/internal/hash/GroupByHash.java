@@ -2,6 +2,7 @@ package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.RecentStrings;
@@ -24,18 +25,30 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
     public static final int NONE = -1;
 
     final RowType type;
+    final SpareArrays arrays;
     private @Nullable SingleRow oneKey;
 
-    GroupByHash(RowType type) {
+    GroupByHash(RowType type, SpareArrays arrays) {
+        this.arrays = arrays;
         this.type = type;
     }
 
     /** Creates an empty table for keys of a type. */
     public static GroupByHash of(RowType type) {
+        return of(type, SpareArrays.NONE);
+    }
+
+    /**
+     * Creates a table that takes its large arrays from a pool, and returns them as it grows and when it is {@link
+     * #release}d.
+     */
+    public static GroupByHash of(RowType type, SpareArrays arrays) {
         if (KeyKind.of(type) == KeyKind.OBJECT) {
             return new ObjectKeyTable(type);
         }
-        return type.kind() == RowType.Kind.ENCODED ? new DictionaryKeyTable(type) : new BinaryKeyTable(type, true);
+        return type.kind() == RowType.Kind.ENCODED
+                ? new DictionaryKeyTable(type, arrays)
+                : new BinaryKeyTable(type, true, arrays);
     }
 
     /** Creates an empty table in which {@link #find(Object)} also finds keys that equal one of this type. */
@@ -45,7 +58,7 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
 
     /** Creates a table in which values of any type are equal if their encodings are. They need no {@code equals}. */
     public static GroupByHash ofEncodings(RowType type) {
-        return new BinaryKeyTable(type, false);
+        return new BinaryKeyTable(type, false, SpareArrays.NONE);
     }
 
     /** Returns whether a table with this many groups finds a key faster as an object than in a batch that it must be encoded into. */
@@ -103,8 +116,15 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
      * grow again. Batches that {@link #keys} has filled stay valid.
      */
     public GroupByHash cleared() {
-        return of(type);
+        release();
+        return of(type, arrays);
     }
+
+    /** Ends the use of a table that has no views. Batches that {@link #keys} has filled stay valid. Idempotent. */
+    public void release() {}
+
+    /** Lets the table make room for this many groups when it next grows, which {@link #bytes} then includes. */
+    public void expect(int groups) {}
 
     /** Adds keys that are known to differ from each other and from those in the table, as consecutive groups. */
     abstract void addDistinct(Batch keys);
@@ -119,7 +139,7 @@ public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTa
 
     /** Returns a table as by {@link #of} with the same groups and ids, whose key type must accept all keys in this one. */
     public GroupByHash widened(RowType wider) {
-        GroupByHash widened = of(wider);
+        GroupByHash widened = of(wider, arrays);
         Batch keys = new Batch(type);
         Batch recoded = new Batch(wider);
         int[] groups = new int[Math.min(size(), rowsAtATime())];

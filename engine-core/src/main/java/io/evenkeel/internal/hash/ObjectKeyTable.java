@@ -6,6 +6,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.HashSlots;
 import java.nio.ByteBuffer;
@@ -109,7 +110,7 @@ final class ObjectKeyTable extends GroupByHash {
     }
 
     private ObjectKeyTable(RowType type, Groups stored) {
-        super(type);
+        super(type, SpareArrays.NONE);
         this.codec = type.ownCodec();
         this.stored = stored;
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.HashSlots;
 import io.evenkeel.internal.vector.Positions;
@@ -21,7 +22,17 @@ final class PackedKeys {
 
     private static final int SMALL_ARRAY = 1 << 18;
 
+    /**
+     * From this many keys on, larger arrays cost more than a few more collisions: the load is up to 5/8 instead of 1/2.
+     */
+    private static final int MIN_DENSE_KEYS = 1 << 18;
+
     private final int columnCount;
+    private final SpareArrays arrays;
+
+    /** The number of keys to make room for when the table next grows. */
+    private int expected;
+
     private KeyPacking packing;
 
     /** The packed key of each group, in one array per word. */
@@ -43,14 +54,15 @@ final class PackedKeys {
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
-    PackedKeys(int columnCount) {
+    PackedKeys(int columnCount, SpareArrays arrays) {
+        this.arrays = arrays;
         this.columnCount = columnCount;
         this.packing = new KeyPacking(columnCount);
     }
 
     /** Returns a table for lookups that shares these keys and has its own scratch arrays. */
     PackedKeys view() {
-        PackedKeys view = new PackedKeys(columnCount);
+        PackedKeys view = new PackedKeys(columnCount, SpareArrays.NONE);
         view.packing = packing;
         view.keys = keys;
         view.size = size;
@@ -70,8 +82,37 @@ final class PackedKeys {
         return size;
     }
 
+    /** Returns the arrays to the pool. The table must not be used any more. */
+    void release() {
+        long[][] words = keys;
+        keys = new long[][] {{}};
+        release(words);
+        releaseIndex();
+    }
+
+    private void release(long[][] words) {
+        for (long[] word : words) {
+            arrays.release(word);
+        }
+    }
+
+    private void releaseIndex() {
+        array = arrays.resize(array, 0);
+        slots = arrays.resize(slots, 0);
+    }
+
+    void expect(int count) {
+        expected = count;
+    }
+
     int capacity(int more) {
-        return Math.max(keys[0].length, HashSlots.roundedUp(size + more));
+        if (size + more <= keys[0].length && keys[0].length > 0) {
+            return keys[0].length;
+        }
+        int needed = Math.max(size + more, expected);
+        return needed <= MIN_DENSE_KEYS
+                ? HashSlots.roundedUp(needed)
+                : HashSlots.roundedUp(Math.max(2 * MIN_DENSE_KEYS, needed - needed / 5)) / 4 * 5;
     }
 
     /** Returns the exact size for {@code more == 0}, and otherwise a bound that allows for a change to the array. */
@@ -180,12 +221,12 @@ final class PackedKeys {
     /** Keeps the packed keys and their index, which are also valid in the wanted packing. */
     private void growInPlace(KeyPacking wanted, int capacity) {
         for (int word = 0; word < keys.length && keys[word].length != capacity; word++) {
-            keys[word] = Arrays.copyOf(keys[word], capacity);
+            keys[word] = arrays.resize(keys[word], capacity);
         }
         if (array.length == 0) {
-            slots = HashSlots.withRoom(slots, capacity);
+            slots = HashSlots.withRoom(slots, Integer.highestOneBit(capacity), arrays);
         } else if (wanted != packing) {
-            array = Arrays.copyOf(array, 1 << wanted.bits());
+            array = arrays.resize(array, 1 << wanted.bits());
         }
         packing = wanted;
     }
@@ -196,10 +237,13 @@ final class PackedKeys {
         int groups = size;
         packing = wanted;
         if (keys.length != wanted.words() || keys[0].length != capacity) {
-            keys = new long[wanted.words()][capacity]; // otherwise they are repacked in place
+            long[][] larger = new long[wanted.words()][];
+            Arrays.setAll(larger, word -> arrays.newLongs(capacity));
+            keys = larger; // otherwise they are repacked in place
         }
-        array = new int[usesArray ? 1 << wanted.bits() : 0];
-        slots = new long[usesArray ? 0 : 2 * capacity];
+        releaseIndex();
+        array = arrays.newInts(usesArray ? 1 << wanted.bits() : 0);
+        slots = arrays.newLongs(usesArray ? 0 : 2 * Integer.highestOneBit(capacity));
         int[] ids = new int[Math.min(groups, Batch.MAX_ROWS)];
         Vector[] columns = new Vector[columnCount];
         Arrays.setAll(columns, column -> new Vector());
@@ -211,6 +255,9 @@ final class PackedKeys {
             }
             pack(columns, count);
             addPacked(count, ids);
+        }
+        if (keys != keysBefore) {
+            release(keysBefore);
         }
     }
 
@@ -305,7 +352,8 @@ final class PackedKeys {
         long[] first = keys[0];
         long all = 0;
         for (int row = from; row < to; row++) {
-            all += first[((int) slots[candidates[row]] - 1) & (first.length - 1)];
+            int group = (int) slots[candidates[row]] - 1;
+            all += first[group + (group >>> (Integer.SIZE - 1))]; // the first key for an empty slot
         }
         return all;
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of large arrays that finished tasks leave for later ones. A new array would be zeroed, promoted out of the
- * young generation, and fill the old one until a full GC.
+ * A pool of large arrays that finished tasks and hash tables leave for later ones. A new array would be zeroed,
+ * promoted out of the young generation, and fill the old one until a full GC.
  *
  * <p>The references are weak, so the pool holds no memory that is needed elsewhere: a full GC clears them, and one runs
  * before the JVM is out of memory.
@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe: each array is taken out of its queue by one thread.
  */
-final class SpareArrays {
+public final class SpareArrays {
+    /** Keeps nothing. */
+    public static final SpareArrays NONE = new SpareArrays();
 
     /** Smaller arrays are not worth it. */
     static final int LEAST_BYTES = 1 << 14;
@@ -29,6 +31,62 @@ final class SpareArrays {
 
     private final Map<Integer, Queue<WeakReference<byte[]>>> bytes = new ConcurrentHashMap<>();
     private final Map<Integer, Queue<WeakReference<long[]>>> longs = new ConcurrentHashMap<>();
+    private final Map<Integer, Queue<WeakReference<int[]>>> ints = new ConcurrentHashMap<>();
+
+    /** Returns an array of zeros. */
+    public long[] newLongs(int length) {
+        return resize(new long[0], length);
+    }
+
+    /** Returns an array of zeros. */
+    public int[] newInts(int length) {
+        return resize(new int[0], length);
+    }
+
+    /** Works like {@link Arrays#copyOf}, and takes over the old array, which must not be used any more. */
+    public long[] resize(long[] old, int length) {
+        long[] array = length < LEAST_BYTES / Long.BYTES ? null : takeLongs(length);
+        if (array == null) {
+            array = Arrays.copyOf(old, length);
+        } else {
+            int copied = Math.min(old.length, length);
+            System.arraycopy(old, 0, array, 0, copied);
+            Arrays.fill(array, copied, length, 0);
+        }
+        release(old);
+        return array;
+    }
+
+    /** Works like {@link #resize(long[], int)}. */
+    public int[] resize(int[] old, int length) {
+        int[] array = length < LEAST_BYTES / Integer.BYTES ? null : take(ints, length);
+        if (array == null) {
+            array = Arrays.copyOf(old, length);
+        } else {
+            int copied = Math.min(old.length, length);
+            System.arraycopy(old, 0, array, 0, copied);
+            Arrays.fill(array, copied, length, 0);
+        }
+        release(old);
+        return array;
+    }
+
+    /**
+     * Takes over an array. The caller drops its reference before anything can fail, since an array that is released
+     * twice would get two owners.
+     */
+    public void release(long[] array) {
+        if (this != NONE && array.length >= LEAST_BYTES / Long.BYTES) {
+            give(array);
+        }
+    }
+
+    private void release(int[] array) {
+        if (this != NONE && array.length >= LEAST_BYTES / Integer.BYTES) {
+            assert spoil(array);
+            give(ints, array.length, array);
+        }
+    }
 
     /** Returns an array with arbitrary content; null if there is none of this length. */
     byte @Nullable [] takeBytes(int length) {
@@ -54,6 +112,11 @@ final class SpareArrays {
 
     private static boolean spoil(byte[] array) {
         Arrays.fill(array, (byte) 0xA5);
+        return true;
+    }
+
+    private static boolean spoil(int[] array) {
+        Arrays.fill(array, 0xA5A5_A5A5);
         return true;
     }
 

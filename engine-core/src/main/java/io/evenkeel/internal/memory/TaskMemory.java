@@ -335,4 +335,9 @@ public final class TaskMemory implements AutoCloseable {
         heldBytes = 0;
         arrays.leave();
     }
+
+    /** Returns the executor's pool, for a structure that knows when nothing reads its arrays any more. */
+    public SpareArrays spareArrays() {
+        return manager.spares();
+    }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.memory.SpareArrays;
 import java.util.Arrays;
 
 /**
@@ -35,6 +36,7 @@ final class DictionaryIndex {
     private static final int MIN_DENSE_WORDS = 1 << 20;
 
     private final Dictionary dictionary;
+    private final SpareArrays arrays;
     private long[] slots = new long[2 * 8];
 
     /** The two words of each entry of the current chunk, without the id. */
@@ -46,13 +48,19 @@ final class DictionaryIndex {
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
-    DictionaryIndex(Dictionary dictionary) {
+    DictionaryIndex(Dictionary dictionary, SpareArrays arrays) {
         this.dictionary = dictionary;
+        this.arrays = arrays;
+    }
+
+    /** Returns the slots to the pool. The index must not be used any more. */
+    void release() {
+        slots = arrays.resize(slots, 0);
     }
 
     /** Returns an index for lookups on another thread. Nothing may be added to either afterwards. */
     DictionaryIndex view() {
-        DictionaryIndex view = new DictionaryIndex(dictionary);
+        DictionaryIndex view = new DictionaryIndex(dictionary, SpareArrays.NONE);
         view.slots = slots;
         return view;
     }
@@ -337,13 +345,15 @@ final class DictionaryIndex {
     }
 
     private void grow(int length) {
-        long[] larger = new long[length];
+        long[] larger = arrays.newLongs(length);
         for (int old = 0; old < slots.length; old += 2) {
             if (slots[old + 1] != 0) {
                 insert(larger, slots[old], slots[old + 1]);
             }
         }
+        long[] old = slots;
         slots = larger;
+        arrays.release(old);
     }
 
     /** An older entry takes the slot of a newer one, because frequent values tend to come early. */

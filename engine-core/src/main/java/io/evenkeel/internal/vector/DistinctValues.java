@@ -1,6 +1,7 @@
 package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.memory.SpareArrays;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,13 @@ public final class DistinctValues {
     private long[] unknown = {};
 
     public DistinctValues(Codec<Object> codec) {
+        this(codec, SpareArrays.NONE);
+    }
+
+    /** Creates values whose index takes its arrays from a pool. */
+    public DistinctValues(Codec<Object> codec, SpareArrays arrays) {
         this.dictionary = Dictionary.of(codec);
-        this.index = new DictionaryIndex(dictionary);
+        this.index = new DictionaryIndex(dictionary, arrays);
     }
 
     /** Creates a view for lookups on another thread. No value may be added to either afterwards. */
@@ -43,7 +49,7 @@ public final class DistinctValues {
     }
 
     /** Returns how many distinct values to expect in n rows that are drawn from k values: k (1 - e^(-n/k)). */
-    static double expected(long rows, double values) {
+    public static double expected(long rows, double values) {
         return -values * Math.expm1(-(double) rows / values);
     }
 
@@ -163,5 +169,10 @@ public final class DistinctValues {
     /** Returns the memory of the dictionary and the index. */
     public long bytes() {
         return dictionary.bytes() + index.bytes();
+    }
+
+    /** Returns the index to its pool. Only the dictionary stays valid. */
+    public void release() {
+        index.release();
     }
 }

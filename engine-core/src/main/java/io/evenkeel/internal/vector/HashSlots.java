@@ -1,8 +1,10 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.memory.SpareArrays;
+
 /**
- * The slots of an open-addressing table that is at most half full. The highest bits of a hash select its first slot, so
- * growing reads and writes both arrays sequentially. Stateless.
+ * The slots of an open-addressing table that is at most 5/8 full. The highest bits of a hash select
+ * its first slot, so growing reads and writes both arrays sequentially. Stateless.
  *
  * <pre>
  * slot:  63 hash 32 | 31 number of the entry, from 1 0        0 where there is none
@@ -37,14 +39,20 @@ public final class HashSlots {
 
     /** Returns these slots, or a larger table with the same entries, that has room for a number of entries. */
     public static long[] withRoom(long[] slots, int entries) {
+        return withRoom(slots, entries, SpareArrays.NONE);
+    }
+
+    /** Does the same with arrays from a pool, which gets the old slots if they are replaced. */
+    public static long[] withRoom(long[] slots, int entries, SpareArrays arrays) {
         if (slots.length >= 2 * roundedUp(entries)) {
             return slots;
         }
-        long[] larger = new long[2 * roundedUp(entries)];
+        long[] larger = arrays.newLongs(2 * roundedUp(entries));
         long[] used = new long[Math.min(slots.length, MAX_FETCHED)];
         for (int from = 0; from < slots.length; from += used.length) {
             insert(used, collect(slots, from, used), larger);
         }
+        arrays.release(slots);
         return larger;
     }
 

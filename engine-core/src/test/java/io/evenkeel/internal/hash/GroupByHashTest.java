@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.testing.Seeds;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +73,7 @@ final class GroupByHashTest {
         Seeds.each("GroupByHashTest#clear", 10, seed -> {
             Random random = new Random(seed);
             RowType type = RowType.of(codecs.forValue(new Key(0, 0, "", 0)));
-            GroupByHash table = GroupByHash.of(type);
+            GroupByHash table = GroupByHash.of(type, new SpareArrays());
             Batch rows = new Batch(type);
             int[] groups = new int[Batch.MAX_ROWS];
             Supplier<Key> keys = keys(random);
@@ -177,5 +179,33 @@ final class GroupByHashTest {
                 assertThat(rows.value(row)).isEqualTo(known.get(some[row]));
             }
         });
+    }
+
+    @Test
+    void largeTablesThatShareAPoolKeepTheirGroups() {
+        SpareArrays pool = new SpareArrays();
+        Batch rows = new Batch(RowType.LONG);
+        int[] groups = new int[Batch.MAX_ROWS];
+        rows.size(groups.length);
+        for (long stride : new long[] {1, 1_001, 0x9E3779B97F4A7C15L, 3}) {
+            GroupByHash table = GroupByHash.of(RowType.LONG, pool);
+            table.expect(stride == 3 ? 600_000 : 0);
+            for (int mask : new int[] {-1, 0}) { // new groups are complemented
+                for (int first = 0; first < 700_000; first += groups.length) {
+                    int start = first;
+                    Arrays.setAll(rows.column(0).open(groups.length), row -> stride * (start + row));
+                    table.add(rows, groups);
+                    assertThat(Arrays.mismatch(
+                                    groups,
+                                    IntStream.range(first, first + groups.length)
+                                            .map(id -> id ^ mask)
+                                            .toArray()))
+                            .isEqualTo(-1);
+                    assertThat(table.capacity(0)).isGreaterThanOrEqualTo(stride == 3 ? 600_000 : table.size());
+                }
+            }
+            table.release();
+            table.release();
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -85,5 +86,29 @@ final class SpareArraysTest {
         try (TaskMemory task = task(1)) {
             assertThat(task.newBytes(first.length)).isNotSameAs(first);
         }
+    }
+
+    @Test
+    void aResizedArrayIsPaddedWithZerosAndLeavesTheOldOneToThePool() {
+        SpareArrays pool = new SpareArrays();
+        long[] longs = pool.newLongs(5_000);
+        int[] ints = pool.newInts(5_000);
+        Arrays.fill(longs, 7);
+        Arrays.fill(ints, 7);
+        assertThat(pool.resize(longs, 1)).containsExactly(7);
+        assertThat(pool.resize(ints, 1)).containsExactly(7);
+        assertThat(pool.resize(new long[] {1}, 5_000)).isSameAs(longs).isEqualTo(Arrays.copyOf(new long[] {1}, 5_000));
+        assertThat(pool.resize(new int[] {1}, 5_000)).isSameAs(ints).isEqualTo(Arrays.copyOf(new int[] {1}, 5_000));
+        assertThat(pool.newLongs(5_000)).isNotSameAs(longs);
+    }
+
+    @Test
+    void aBorrowedPageIsReturnedOnce() {
+        BorrowedPages pages = new BorrowedPages(new SpareArrays());
+        byte[] first = pages.allocateAtLeast(PAGE + 1);
+        pages.release();
+        pages.release();
+        assertThat(pages.allocateAtLeast(PAGE + 99)).isSameAs(first).hasSizeBetween(PAGE + 99, PAGE + PAGE / 8);
+        assertThat(pages.allocateAtLeast(PAGE + 99)).isNotSameAs(first);
     }
 }

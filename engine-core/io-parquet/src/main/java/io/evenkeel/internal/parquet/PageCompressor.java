@@ -2,6 +2,8 @@ package io.evenkeel.internal.parquet;
 
 import com.github.luben.zstd.Zstd;
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.memory.BorrowedPages;
+import io.evenkeel.internal.memory.SpareArrays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -18,6 +20,9 @@ final class PageCompressor {
     private final ByteWriter page = new ByteWriter(0);
     private byte[] compressed = {};
 
+    /** A row group outlives the young generation, so the next one reuses its memory. */
+    private final BorrowedPages results = new BorrowedPages(new SpareArrays());
+
     PageCompressor(CompressionCodecName codec) {
         this.codec = codec;
     }
@@ -32,22 +37,32 @@ final class PageCompressor {
         return page;
     }
 
-    /** Returns a compressed copy of the first bytes of an array. */
+    /** Returns a compressed copy of the first bytes of an array, which is valid until {@link #recycle}. */
     BytesInput compress(byte[] plain, int length) throws IOException {
-        return BytesInput.from(
-                switch (codec) {
-                    case UNCOMPRESSED -> Arrays.copyOf(plain, length);
-                    case SNAPPY -> snappy(plain, length);
-                    case ZSTD -> Zstd.compress(Arrays.copyOf(plain, length), ZSTD_LEVEL);
-                    case GZIP -> gzip(plain, length);
-                    case LZO, BROTLI, LZ4, LZ4_RAW -> throw new IllegalArgumentException("cannot write " + codec);
-                });
+        return switch (codec) {
+            case UNCOMPRESSED -> copy(plain, length);
+            case SNAPPY -> snappy(plain, length);
+            case ZSTD -> BytesInput.from(Zstd.compress(Arrays.copyOf(plain, length), ZSTD_LEVEL));
+            case GZIP -> BytesInput.from(gzip(plain, length));
+            case LZO, BROTLI, LZ4, LZ4_RAW -> throw new IllegalArgumentException("cannot write " + codec);
+        };
     }
 
-    private byte[] snappy(byte[] plain, int length) throws IOException {
+    /** Declares that all compressed pages have been written. */
+    void recycle() {
+        results.release();
+    }
+
+    private BytesInput copy(byte[] bytes, int length) {
+        byte[] copy = results.allocateAtLeast(length);
+        System.arraycopy(bytes, 0, copy, 0, length);
+        return BytesInput.from(copy, 0, length);
+    }
+
+    private BytesInput snappy(byte[] plain, int length) throws IOException {
         int capacity = Snappy.maxCompressedLength(length);
         compressed = compressed.length < capacity ? new byte[capacity] : compressed;
-        return Arrays.copyOf(compressed, Snappy.compress(plain, 0, length, compressed, 0));
+        return copy(compressed, Snappy.compress(plain, 0, length, compressed, 0));
     }
 
     private static byte[] gzip(byte[] plain, int length) throws IOException {

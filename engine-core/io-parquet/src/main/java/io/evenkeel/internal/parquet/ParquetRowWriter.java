@@ -184,6 +184,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
             chunks.get(i).writeTo(file, columns.get(i), compressor);
         }
         file.endBlock();
+        compressor.recycle();
         rowGroupStart = rows;
     }
 

@@ -39,7 +39,7 @@ public final class AggregatedRows implements Records<Object> {
                 if (!(pairs instanceof ReadAhead.Source) && gainsFromPartitions(inputs)) {
                     aggregation.mergeByPartition(pairs, inputs.pairType(0), inputs.heldBytes() / 2);
                 } else {
-                    aggregation.merge(pairs);
+                    aggregation.merge(pairs, () -> inputs.estimatedRows(0), inputs.heldBytes() / 2);
                 }
             }
             aggregation.finish();

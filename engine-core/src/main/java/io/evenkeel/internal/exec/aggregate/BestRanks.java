@@ -1,10 +1,10 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import java.math.BigDecimal;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,8 +167,8 @@ final class BestRanks {
         return words.length / 2;
     }
 
-    /** Grows to this many groups. */
-    void resize(int groups) {
-        words = Arrays.copyOf(words, 2 * groups);
+    /** Makes room for this many groups. */
+    void resize(int groups, SpareArrays arrays) {
+        words = arrays.resize(words, 2 * groups);
     }
 }

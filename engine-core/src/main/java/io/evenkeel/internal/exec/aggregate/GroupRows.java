@@ -2,6 +2,8 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.BorrowedPages;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.RowContainer;
@@ -29,6 +31,8 @@ final class GroupRows {
     private @Nullable RowType type;
 
     private @Nullable RowContainer rows;
+    private SpareArrays arrays = SpareArrays.NONE;
+    private BorrowedPages pages = new BorrowedPages(arrays);
     private int[] positions = {};
     private int groups;
     private int size;
@@ -66,13 +70,16 @@ final class GroupRows {
     private void rewrite(RowType wanted) {
         GroupRows copy = new GroupRows(codecs);
         copy.type = wanted;
-        copy.rows = new RowContainer(wanted, byte[]::new, PAGE_BYTES);
+        copy.pages = new BorrowedPages(arrays);
+        copy.rows = new RowContainer(wanted, copy.pages::allocate, PAGE_BYTES);
         while (copy.size < groups) {
             copy.append(get(copy.size, groups - copy.size));
         }
         Positions.ascend(0, groups, positions);
         type = wanted;
         rows = copy.rows;
+        pages.release();
+        pages = copy.pages;
         size = copy.size;
         bytes = copy.bytes;
     }
@@ -85,8 +92,17 @@ final class GroupRows {
         return batch;
     }
 
-    void resize(int capacity) {
-        positions = Arrays.copyOf(positions, capacity);
+    /** Makes room for this many groups, and takes later pages from a pool. */
+    void resize(int capacity, SpareArrays pool) {
+        arrays = pool;
+        positions = pool.resize(positions, capacity);
+    }
+
+    /** Returns the memory to the pool. Batches from {@link #get} stay valid. */
+    void release() {
+        rows = null;
+        pages.release();
+        positions = arrays.resize(positions, 0);
     }
 
     /** Returns the memory of the rows, with room for the copy that a compaction makes. */

@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
@@ -30,6 +31,7 @@ public final class GroupTable {
 
     private final Combiner<Object, Object> combiner;
     private final CodecRegistry codecs;
+    private final SpareArrays arrays;
     private final StateColumns columns;
     private final RowTypeMatcher keyTypeMatcher = new RowTypeMatcher();
     private final int[] groups = new int[Batch.MAX_ROWS];
@@ -54,12 +56,16 @@ public final class GroupTable {
     private StateSizes sizes;
     private int capacity;
 
+    /** The keys that {@link #transientPairs} has returned last. */
+    private @Nullable Batch transientKeys;
+
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
-        this(combiner, codecs, true);
+        this(combiner, codecs, true, SpareArrays.NONE);
     }
 
     /** @param eliminatesCalls whether a reduce function may be compiled */
-    GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, boolean eliminatesCalls) {
+    GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, boolean eliminatesCalls, SpareArrays arrays) {
+        this.arrays = arrays;
         this.combiner = combiner;
         this.codecs = codecs;
         if (combiner instanceof ObjectCombiner<Object, Object> own && own.create() instanceof SameValue) {
@@ -184,11 +190,18 @@ public final class GroupTable {
         return lengths;
     }
 
+    /** Works like {@link GroupByHash#expect}. */
+    void expect(int count) {
+        if (keys != null) {
+            keys.expect(count);
+        }
+    }
+
     /** Widens the key type, if necessary, so that it covers another one. */
     GroupByHash widen(RowType type) {
         GroupByHash table = keys;
         if (table == null) {
-            table = GroupByHash.of(type);
+            table = GroupByHash.of(type, arrays);
             keys = table;
         } else {
             Optional<RowType> wider = keyTypeMatcher.widened(table.rowType(), type, codecs);
@@ -214,7 +227,7 @@ public final class GroupTable {
     private void ensureCapacity(GroupByHash table) {
         if (capacity < table.size()) {
             capacity = table.capacity(0);
-            states.resize(capacity);
+            states.resize(capacity, arrays);
         }
     }
 
@@ -263,13 +276,14 @@ public final class GroupTable {
             groups[row] = ~row;
         }
         GroupedAccumulator<Object, Object> singletons = newStates(combiner);
-        singletons.resize(values.size());
+        singletons.resize(values.size(), arrays);
         accumulate(singletons, values);
         for (int from = 0, to; from < values.size(); from = to) {
-            Batch encoded = columns.encode(singletons, from, values.size() - from);
+            Batch encoded = columns.encodeTransient(singletons, from, values.size() - from);
             to = from + encoded.size();
             output.write(Batch.pairs(rowKeys.slice(from, to), encoded));
         }
+        singletons.release(arrays);
     }
 
     /** Returns the states of single rows if they are copies of their columns, as for any reduce function; otherwise null. */
@@ -345,6 +359,16 @@ public final class GroupTable {
         return Batch.pairs(keys(first, encoded.size()), encoded);
     }
 
+    /** Works like {@link #pairs}, but reuses the vectors of its previous result. */
+    @SuppressWarnings("ReferenceEquality") // a new batch is always correct
+    Batch transientPairs(int first) {
+        RowType type = Objects.requireNonNull(keys).rowType();
+        Batch into = transientKeys != null && transientKeys.rowType() == type ? transientKeys : new Batch(type);
+        transientKeys = into;
+        Batch encoded = columns.encodeTransient(states, first, batchSize(first));
+        return Batch.pairs(keys(first, encoded.size(), into), encoded);
+    }
+
     /** Returns the keys of as many groups from {@code first} on as fit a batch. */
     Batch keys(int first) {
         return keys(first, batchSize(first));
@@ -355,9 +379,12 @@ public final class GroupTable {
     }
 
     private Batch keys(int first, int count) {
-        Batch into = new Batch(Objects.requireNonNull(keys).rowType());
+        return keys(first, count, new Batch(Objects.requireNonNull(keys).rowType()));
+    }
+
+    private Batch keys(int first, int count, Batch into) {
         Positions.ascend(first, count, groups);
-        keys.keys(groups, count, into);
+        Objects.requireNonNull(keys).keys(groups, count, into);
         return into;
     }
 
@@ -387,7 +414,13 @@ public final class GroupTable {
      */
     void clear(boolean keepsCapacity) {
         if (keys != null) {
-            keys = keepsCapacity ? keys.cleared() : GroupByHash.of(keys.rowType());
+            if (keepsCapacity) {
+                keys = keys.cleared();
+            } else {
+                keys.release();
+                keys = GroupByHash.of(keys.rowType(), arrays);
+            }
+            states.release(arrays);
             resetStates();
         }
     }
@@ -396,5 +429,6 @@ public final class GroupTable {
         states = newStates();
         sizes = new StateSizes(states, codecs);
         capacity = 0;
+        transientKeys = null; // would retain the dictionaries
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import java.util.List;
@@ -102,6 +103,14 @@ abstract class GroupedAccumulator<V, C> {
 
     /** Grows to this many groups. */
     abstract void resize(int groups);
+
+    /** Works like {@link #resize(int)}, and may exchange its arrays with a pool. */
+    void resize(int groups, SpareArrays arrays) {
+        resize(groups);
+    }
+
+    /** May leave its arrays to a pool. The states must not be used any more. */
+    void release(SpareArrays arrays) {}
 
     /** Returns the memory that every group takes, used or not. */
     abstract long groupBytes();

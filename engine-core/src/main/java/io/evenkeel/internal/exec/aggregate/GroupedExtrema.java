@@ -4,6 +4,7 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
@@ -111,10 +112,22 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     void resize(int groups) {
+        resize(groups, SpareArrays.NONE);
+    }
+
+    @Override
+    void release(SpareArrays arrays) {
+        if (words != null) {
+            words.resize(0, arrays);
+        }
+    }
+
+    @Override
+    void resize(int groups, SpareArrays arrays) {
         if (words == null) {
             objects.resize(groups);
         } else {
-            words.resize(groups);
+            words.resize(groups, arrays);
         }
     }
 

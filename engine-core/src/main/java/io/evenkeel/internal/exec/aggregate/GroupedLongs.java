@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -115,8 +116,18 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
 
     @Override
     void resize(int groups) {
+        resize(groups, SpareArrays.NONE);
+    }
+
+    @Override
+    void release(SpareArrays arrays) {
+        combined = arrays.resize(combined, 0);
+    }
+
+    @Override
+    void resize(int groups, SpareArrays arrays) {
         int before = combined.length;
-        combined = Arrays.copyOf(combined, groups);
+        combined = arrays.resize(combined, groups);
         if (kind == LongCombiner.Kind.MIN || kind == LongCombiner.Kind.MAX) {
             Arrays.fill(combined, before, groups, kind == LongCombiner.Kind.MIN ? Long.MAX_VALUE : Long.MIN_VALUE);
         }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,8 +90,20 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
 
     @Override
     void resize(int groups) {
+        resize(groups, SpareArrays.NONE);
+    }
+
+    @Override
+    void release(SpareArrays arrays) {
         for (Part part : parts) {
-            part.accumulator().resize(groups);
+            part.accumulator().release(arrays);
+        }
+    }
+
+    @Override
+    void resize(int groups, SpareArrays arrays) {
+        for (Part part : parts) {
+            part.accumulator().resize(groups, arrays);
         }
     }
 

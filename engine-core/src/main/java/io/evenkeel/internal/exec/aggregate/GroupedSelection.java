@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.PrunedParts;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
@@ -407,6 +408,19 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     @Override
     void resize(int groups) {
+        resize(groups, SpareArrays.NONE);
+    }
+
+    @Override
+    void release(SpareArrays arrays) {
+        stored.release();
+        if (words != null) {
+            words.resize(0, arrays);
+        }
+    }
+
+    @Override
+    void resize(int groups, SpareArrays arrays) {
         hasWinner = new boolean[groups];
         empty = Arrays.copyOf(empty, groups);
         if (fields != null) {
@@ -414,9 +428,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         } else if (words == null) {
             ranks.resize(groups);
         } else {
-            words.resize(groups);
+            words.resize(groups, arrays);
         }
-        stored.resize(groups);
+        stored.resize(groups, arrays);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codec.TupleCodec;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.Collections;
@@ -95,7 +96,17 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
 
     @Override
     final void resize(int groups) {
-        words = Arrays.copyOf(words, Math.multiplyExact(groups, WIDTH));
+        resize(groups, SpareArrays.NONE);
+    }
+
+    @Override
+    final void release(SpareArrays arrays) {
+        words = arrays.resize(words, 0);
+    }
+
+    @Override
+    final void resize(int groups, SpareArrays arrays) {
+        words = arrays.resize(words, Math.multiplyExact(groups, WIDTH));
     }
 
     @Override

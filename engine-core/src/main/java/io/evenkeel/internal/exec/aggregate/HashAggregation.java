@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             long maxBytes) {
         this.step = step;
         this.combiner = combiner;
-        this.table = new GroupTable(combiner, context.codecs(), context.rules().eliminatesCalls());
+        this.table = new GroupTable(
+                combiner,
+                context.codecs(),
+                context.rules().eliminatesCalls(),
+                context.spills().memory().spareArrays());
         this.spilled = new SpilledStates(context.spills());
         this.output = output;
         this.taskMemory = context.spills().memory();
@@ -208,10 +213,23 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /** Merges all pairs of keys and states that an input has. Throws what the combiner throws. */
     void merge(BatchSource input) throws Exception {
+        merge(input, () -> 0, 0);
+    }
+
+    /**
+     * Does the same, given an estimate of the number of pairs, by which the table grows in fewer steps up to a size.
+     */
+    void merge(BatchSource input, LongSupplier totalRows, long maxForecastBytes) throws Exception {
+        GroupForecast forecast = new GroupForecast(totalRows);
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             checkCancelled.run();
 
             table.widen(pairs.keys().rowType());
+            int expected = forecast.next(table.size(), pairs.size());
+            table.expect(expected);
+            if (expected > 0 && table.bytes(pairs.size()) > maxForecastBytes) {
+                table.expect(0);
+            }
             if (maxGroups > 0) {
                 makeRoom(pairs.size(), table.maxGrowth(pairs));
             }
@@ -274,6 +292,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
                     && table.hasGrowingStates();
             return;
         }
+
         long needed = roundedUp(table.bytes(rows) + growth);
         if (needed > memory.bytes() && (needed > maxBytes || !memory.grow(needed - memory.bytes()))) {
             spill(needed);
@@ -316,7 +335,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         }
         isColumnar &= table.isColumnar();
         while (nextGroup < table.size()) {
-            spilled.add(takePairs());
+            spilled.add(taken(table.pairs(nextGroup))); // the next operator may still read the transient ones
         }
         clear(false);
         spilled.flush();
@@ -348,7 +367,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     private Batch takePairs() {
-        Batch pairs = table.pairs(nextGroup);
+        return taken(table.transientPairs(nextGroup));
+    }
+
+    private Batch taken(Batch pairs) {
         nextGroup += pairs.size();
         return pairs;
     }
@@ -394,7 +416,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return true;
     }
 
-    /** Returns the next keys and states of the result, or null at the end. They stay valid if the table is spilled. */
+    /**
+     * Returns the next keys and states of the result, or null at the end. They are valid until the next call, even if
+     * the table is spilled.
+     */
     @Nullable
     Batch nextPairs() throws Exception {
         return hasGroups() ? takePairs() : null;

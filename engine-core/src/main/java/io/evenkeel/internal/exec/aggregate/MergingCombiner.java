@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +165,16 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         @Override
         void resize(int groups) {
             states.resize(groups);
+        }
+
+        @Override
+        void resize(int groups, SpareArrays arrays) {
+            states.resize(groups, arrays);
+        }
+
+        @Override
+        void release(SpareArrays arrays) {
+            states.release(arrays);
         }
 
         @Override

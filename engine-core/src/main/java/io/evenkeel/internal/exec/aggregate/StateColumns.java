@@ -24,6 +24,8 @@ final class StateColumns {
     /** Those of several aggregates; empty if there is one, or if all are primitive. */
     private final List<StateColumns> parts;
 
+    private @Nullable Batch reused;
+
     /** Creates the columns for all accumulators of the same combiner as the given one. */
     StateColumns(CodecRegistry codecs, GroupedAccumulator<Object, Object> like) {
         this.primitiveType = like.stateDescriptor()
@@ -91,11 +93,7 @@ final class StateColumns {
         } else if (states.storesRows()) {
             return states.storedRows(first, count);
         } else if (primitiveType != null && !states.hasNulls()) {
-            Batch columns = new Batch(primitiveType);
-            columns.size(count);
-            states.store(first, columns);
-            columns.settle();
-            return columns;
+            return store(states, first, count, new Batch(primitiveType));
         }
         Batch words = states.tryStore(first, count, objects);
         if (words != null) {
@@ -105,6 +103,22 @@ final class StateColumns {
             objects.add(states.get(first + objects.size()));
         }
         return objects.detach();
+    }
+
+    /** Works like {@link #encode}, but may reuse the vectors of its previous result. */
+    Batch encodeTransient(GroupedAccumulator<Object, Object> states, int first, int count) {
+        if (primitiveType == null || states.storesRows() || states.hasNulls()) {
+            return encode(states, first, count);
+        }
+        reused = reused == null ? new Batch(primitiveType) : reused;
+        return store(states, first, count, reused);
+    }
+
+    private static Batch store(GroupedAccumulator<Object, Object> states, int first, int count, Batch into) {
+        into.size(count);
+        states.store(first, into);
+        into.settle();
+        return into;
     }
 
     private Batch encodeParts(List<GroupedAccumulator<Object, Object>> states, int first, int count) {

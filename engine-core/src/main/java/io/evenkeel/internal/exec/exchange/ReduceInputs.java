@@ -14,6 +14,7 @@ import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.stats.TaskMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -209,6 +210,16 @@ public final class ReduceInputs {
     /** Returns the approximate serialised size of an input. */
     public long bytes(int input) {
         return inputs.get(input).bytes().getAsLong();
+    }
+
+    /**
+     * Returns the number of rows of an input if they are as long as those that the task has fetched; 0 if it has none.
+     */
+    public long estimatedRows(int input) {
+        TaskMetrics fetched = context.counters().snapshot(0);
+        return (long) ((double) bytes(input)
+                * (double) fetched.shuffleRecordsRead()
+                / (double) Math.max(1, fetched.shuffleBytesRead()));
     }
 
     /** Returns how much memory an operator may take that it cannot spill. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
@@ -175,7 +176,7 @@ final class GroupedReductionTest {
 
     @Test
     void nothingIsCompiledIfTheRuleIsOff() throws Exception {
-        GroupTable table = new GroupTable(reducing(COMPILED.get(0)), TestBatches.CODECS, false);
+        GroupTable table = new GroupTable(reducing(COMPILED.get(0)), TestBatches.CODECS, false, SpareArrays.NONE);
         PairBatchBuilder pairs = new PairBatchBuilder(
                 BatchBuilder.ofKeys(TestBatches.CODECS), BatchBuilder.ofValues(TestBatches.CODECS));
         pairs.add(1L, total(new Random(1), false));
