@@ -57,14 +57,8 @@ final class Reductions {
         if (!operator.traits().emitsKeys()
                 || sides.stream().noneMatch(side -> side.staysInPlace(session, partitioning))) {
             List<ExchangeNode> exchanges = new ArrayList<>();
-            for (Side side : sides) {
-                exchanges.add(reusing(
-                        session,
-                        exchange(session, site, side, partitioning),
-                        operator,
-                        sides,
-                        exchanges.size(),
-                        false));
+            for (int side = 0; side < sides.size(); side++) {
+                exchanges.add(reusedExchange(session, site, partitioning, operator, sides, side, false));
             }
             return new ReduceNode(session.newNode(), site, exchanges, operator);
         }
@@ -76,13 +70,7 @@ final class Reductions {
                     : brought(
                             session,
                             site,
-                            reusing(
-                                    session,
-                                    exchange(session, site, side, partitioning),
-                                    operator,
-                                    sides,
-                                    inputs.size(),
-                                    true));
+                            reusedExchange(session, site, partitioning, operator, sides, inputs.size(), true));
             inputs.add(placed.rows());
             projections.add(new KeyedSide(placed.key(), placed.value()));
         }
@@ -90,14 +78,16 @@ final class Reductions {
         return new MergeNode(session.newNode(), site, inputs, new ReduceInPlace(operator, projections, combines));
     }
 
-    /** Applies {@link ReuseExchange} to the exchange of one side. */
-    private static ExchangeNode reusing(
+    /** Creates the exchange of one side, and applies {@link ReuseExchange} to it. */
+    private static ExchangeNode reusedExchange(
             EngineSession session,
-            ExchangeNode created,
+            CallSite site,
+            Partitioning partitioning,
             ReduceOperator operator,
             List<Side> sides,
             int side,
             boolean isInPlace) {
+        ExchangeNode created = exchange(session, site, sides.get(side), partitioning);
         if (!(operator instanceof ReduceOperator.AnyJoin join)) {
             return created;
         }

@@ -19,8 +19,7 @@ public final class BorrowedPages {
         if (length < SpareArrays.LEAST_BYTES || spares == SpareArrays.NONE) {
             return new byte[length];
         }
-        byte[] spare = spares.takeBytes(length);
-        byte[] page = spare == null ? new byte[length] : spare;
+        byte[] page = spares.anyBytes(length);
         pages.add(page);
         return page;
     }

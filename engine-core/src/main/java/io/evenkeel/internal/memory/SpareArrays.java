@@ -88,9 +88,10 @@ public final class SpareArrays {
         }
     }
 
-    /** Returns an array with arbitrary content; null if there is none of this length. */
-    byte @Nullable [] takeBytes(int length) {
-        return take(bytes, length);
+    /** Returns an array with arbitrary content: a spare one if there is one of this length. */
+    byte[] anyBytes(int length) {
+        byte[] spare = take(bytes, length);
+        return spare == null ? new byte[length] : spare;
     }
 
     /** Returns an array with arbitrary content; null if there is none of this length. */

@@ -28,8 +28,7 @@ final class TaskArrays {
         if (length < SpareArrays.LEAST_BYTES) {
             return new byte[length];
         }
-        byte[] spare = spares.takeBytes(length);
-        byte[] array = spare == null ? new byte[length] : spare;
+        byte[] array = spares.anyBytes(length);
         know(array);
         return array;
     }

@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ColumnWork;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.record.DetachedRows;
 import java.util.BitSet;
 import java.util.Collections;
@@ -40,7 +41,7 @@ public final class GlobalAggregation implements ColumnSink {
         this.valueOf = valueOf;
         this.inputs = CombinerInputs.of(combiner).orElse(List.of());
         this.state = combiner.accumulator();
-        state.resize(1);
+        state.resize(1, SpareArrays.NONE);
     }
 
     /** Returns a list of the state, which is empty if there were no rows. */

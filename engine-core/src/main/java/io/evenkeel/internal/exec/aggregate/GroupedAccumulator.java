@@ -101,13 +101,8 @@ abstract class GroupedAccumulator<V, C> {
     /** Loads the states of some groups into the CPU cache, so that the misses overlap. */
     void prefetch(int[] groups, int count) {}
 
-    /** Grows to this many groups. */
-    abstract void resize(int groups);
-
-    /** Works like {@link #resize(int)}, and may exchange its arrays with a pool. */
-    void resize(int groups, SpareArrays arrays) {
-        resize(groups);
-    }
+    /** Grows to this many groups, and may exchange its arrays with a pool. */
+    abstract void resize(int groups, SpareArrays arrays);
 
     /** May leave its arrays to a pool. The states must not be used any more. */
     void release(SpareArrays arrays) {}

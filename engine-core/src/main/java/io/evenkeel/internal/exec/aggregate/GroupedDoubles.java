@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.TupleCodec;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.Collections;
@@ -84,7 +85,7 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     }
 
     @Override
-    final void resize(int groups) {
+    final void resize(int groups, SpareArrays arrays) {
         states.resize(groups);
     }
 

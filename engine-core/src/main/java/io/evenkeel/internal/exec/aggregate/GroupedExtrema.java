@@ -30,7 +30,7 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     /** Returns the states as objects, which they then remain. */
     private GroupedObjects<V, C> objects() {
         if (words != null) {
-            objects.resize(words.capacity());
+            objects.resize(words.capacity(), SpareArrays.NONE);
             for (int group = 0; group < words.size(); group++) {
                 objects.put(group, get(group));
             }
@@ -111,11 +111,6 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     }
 
     @Override
-    void resize(int groups) {
-        resize(groups, SpareArrays.NONE);
-    }
-
-    @Override
     void release(SpareArrays arrays) {
         if (words != null) {
             words.resize(0, arrays);
@@ -125,7 +120,7 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     @Override
     void resize(int groups, SpareArrays arrays) {
         if (words == null) {
-            objects.resize(groups);
+            objects.resize(groups, arrays);
         } else {
             words.resize(groups, arrays);
         }

@@ -115,11 +115,6 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     }
 
     @Override
-    void resize(int groups) {
-        resize(groups, SpareArrays.NONE);
-    }
-
-    @Override
     void release(SpareArrays arrays) {
         combined = arrays.resize(combined, 0);
     }

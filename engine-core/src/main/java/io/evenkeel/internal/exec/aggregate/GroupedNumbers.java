@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     }
 
     @Override
-    void resize(int groups) {
+    void resize(int groups, SpareArrays arrays) {
         int before = numbers.length;
         numbers = Arrays.copyOf(numbers, groups);
         Arrays.fill(numbers, before, groups, NONE);

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,7 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     }
 
     @Override
-    void resize(int groups) {
+    void resize(int groups, SpareArrays arrays) {
         combined.resize(groups);
     }
 

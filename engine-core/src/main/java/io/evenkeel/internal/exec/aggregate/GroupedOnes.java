@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class GroupedOnes<V> extends GroupedAccumulator<V, Long> {
     }
 
     @Override
-    void resize(int groups) {}
+    void resize(int groups, SpareArrays arrays) {}
 
     @Override
     long groupBytes() {

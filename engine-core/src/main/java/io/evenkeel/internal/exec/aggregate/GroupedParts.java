@@ -89,11 +89,6 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
-    void resize(int groups) {
-        resize(groups, SpareArrays.NONE);
-    }
-
-    @Override
     void release(SpareArrays arrays) {
         for (Part part : parts) {
             part.accumulator().release(arrays);

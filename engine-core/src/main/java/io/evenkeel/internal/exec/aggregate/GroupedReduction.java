@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.WordRows;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import java.util.Arrays;
@@ -217,10 +218,10 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
         }
         words = null;
         if (all.size() > 0) { // the slots choose their layout when they grow
-            objects.resize(1);
+            objects.resize(1, SpareArrays.NONE);
             objects.put(0, all.get(0, 1).value(0));
         }
-        objects.resize(capacity);
+        objects.resize(capacity, SpareArrays.NONE);
         BatchDecoder decoder = new BatchDecoder();
         for (int group = 0; group < all.size(); ) {
             Batch batch = all.get(group, all.size() - group);
@@ -259,10 +260,10 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
-    void resize(int groups) {
+    void resize(int groups, SpareArrays arrays) {
         capacity = groups;
         if (words == null) {
-            objects.resize(groups);
+            objects.resize(groups, arrays);
         } else {
             words.resize(groups);
         }

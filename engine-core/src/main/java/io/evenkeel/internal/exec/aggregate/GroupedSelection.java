@@ -407,11 +407,6 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
-    void resize(int groups) {
-        resize(groups, SpareArrays.NONE);
-    }
-
-    @Override
     void release(SpareArrays arrays) {
         stored.release();
         if (words != null) {

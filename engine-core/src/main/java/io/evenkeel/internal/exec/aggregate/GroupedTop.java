@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.SpareArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -89,7 +90,7 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
     }
 
     @Override
-    void resize(int groups) {
+    void resize(int groups, SpareArrays arrays) {
         sizes = Arrays.copyOf(sizes, groups);
         slots.resize(Math.multiplyExact(groups, count));
     }

@@ -95,11 +95,6 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
     }
 
     @Override
-    final void resize(int groups) {
-        resize(groups, SpareArrays.NONE);
-    }
-
-    @Override
     final void release(SpareArrays arrays) {
         words = arrays.resize(words, 0);
     }

@@ -163,11 +163,6 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
         }
 
         @Override
-        void resize(int groups) {
-            states.resize(groups);
-        }
-
-        @Override
         void resize(int groups, SpareArrays arrays) {
             states.resize(groups, arrays);
         }

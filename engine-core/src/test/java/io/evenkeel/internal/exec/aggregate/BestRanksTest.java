@@ -10,6 +10,7 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnWork;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.Pair;
@@ -96,7 +97,7 @@ final class BestRanksTest {
     private void checkMerges(Combiner<Object, Object> combiner, Function<Random, Object> type, Random random)
             throws Exception {
         GroupedAccumulator<Object, Object> merged = combiner.accumulator();
-        merged.resize(GROUPS);
+        merged.resize(GROUPS, SpareArrays.NONE);
         BatchBuilder types = BatchBuilder.ofValues(codecs);
         Object[] expected = new Object[BATCH_ROWS / 3 - 1];
         for (boolean isFirst : List.of(true, false, false)) {
@@ -175,7 +176,7 @@ final class BestRanksTest {
             this.states = states;
             this.random = random;
             this.bytesWithWords = states.groupBytes();
-            states.resize(GROUPS);
+            states.resize(GROUPS, SpareArrays.NONE);
         }
 
         boolean hasWords() {

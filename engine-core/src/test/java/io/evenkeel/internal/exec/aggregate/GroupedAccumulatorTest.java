@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ class GroupedAccumulatorTest {
     @Test
     void aNullAloneIsPassedThroughAndWithAnotherValueFails() throws Exception {
         GroupedAccumulator<Long, Long> sums = new LongCombiner<Long>(LongCombiner.Kind.SUM).accumulator();
-        sums.resize(2);
+        sums.resize(2, SpareArrays.NONE);
         sums.create(0, null);
         sums.create(1, 5L);
         sums.add(1, 2L);

@@ -12,6 +12,7 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -169,7 +170,7 @@ final class GroupedSelectionTest {
     void replacedRowsAreFreed() throws Exception {
         GroupedSelection states =
                 new GroupedSelection(new SelectionInput(new Selection.Largest(text -> text, null)), codecs);
-        states.resize(1);
+        states.resize(1, SpareArrays.NONE);
         states.create(0, "");
         for (int row = 10_000; row < 20_000; row++) {
             states.add(0, row + "x".repeat(1_000));
@@ -249,7 +250,7 @@ final class GroupedSelectionTest {
         GroupedSelection states = new GroupedSelection(
                 new SelectionInput(Selection.of((ObjectCombiner<?, ?>) CHEAPEST).orElseThrow()), codecs);
         Offer reused = new Offer();
-        states.resize(1);
+        states.resize(1, SpareArrays.NONE);
         states.create(0, reused.with(5, "a"));
         states.add(0, reused.with(3, "b"));
         states.add(0, reused.with(4, "c"));

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import static io.evenkeel.internal.spill.TestBatches.CODECS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.memory.SpareArrays;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class StateSizesTest {
     void largeStatesAreFoundAtAnyPeriod(int period, int phase) throws Exception {
         GroupedAccumulator<Object, Object> states =
                 new GroupedObjects<>(new ObjectCombiner<Object, Object>(value -> value, (a, b) -> a, (a, b) -> a));
-        states.resize(GROUPS);
+        states.resize(GROUPS, SpareArrays.NONE);
         StateSizes sizes = new StateSizes(states, CODECS);
         for (int group = 0; group < GROUPS; group++) {
             states.create(group, group % period == phase ? "x".repeat(LARGE) : "");
@@ -33,7 +34,7 @@ final class StateSizesTest {
     void aCollectionIsExpectedToGrowFromItsFirstValue() throws Exception {
         for (Object state : List.of(new HashSet<>(List.of(1)), new long[] {1})) {
             GroupedAccumulator<Object, Object> states = new GroupedObjects<>(AggregationScene.COLLECTING);
-            states.resize(1);
+            states.resize(1, SpareArrays.NONE);
             states.put(0, state);
             StateSizes sizes = new StateSizes(states, CODECS);
             sizes.update(0, 0);
