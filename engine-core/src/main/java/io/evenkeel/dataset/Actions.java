@@ -217,12 +217,12 @@ final class Actions {
         return (T) DetachedRows.detach(row);
     }
 
-    /** Returns the action that answers with the estimated heap size of a partition's rows. */
-    static PartitionAction<Object, Long> measure() {
+    /** Returns the action that answers with the estimated heap size of a part of each row. It reads whole rows, so that its job prunes no shuffle that later ones share. */
+    static PartitionAction<Object, Long> measure(SerializableFunction<Object, Object> part) {
         return (rows, context) -> {
             RowSizes sizes = new RowSizes(new ObjectSizes());
             rows.forEachRemaining(row -> {
-                sizes.add(row);
+                sizes.add(part.apply(row));
                 return true;
             });
             return sizes.bytes();

@@ -105,9 +105,9 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
-    public long measureFirstPartition(PlanNode plan, CallSite site) {
+    public long measureFirstPartition(PlanNode plan, SerializableFunction<Object, Object> part, CallSite site) {
         AtomicLong bytes = new AtomicLong();
-        run(plan, Actions.measure(), List.of(new PartitionIndex(0)), site, (partition, size) -> bytes.set(size));
+        run(plan, Actions.measure(part), List.of(new PartitionIndex(0)), site, (partition, size) -> bytes.set(size));
         return bytes.get();
     }
 

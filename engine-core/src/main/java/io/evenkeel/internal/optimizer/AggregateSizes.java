@@ -1,7 +1,9 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.ReduceNode;
@@ -33,13 +35,18 @@ final class AggregateSizes {
                 && rows.determinism() != Determinism.INDETERMINATE;
     }
 
-    /** Returns the size of a file with such rows, whose functions must be pure. */
-    long fileBytes(PlanNode rows, CallSite site) {
-        Long bytes = known.get(rows);
+    /** Returns the size of a file with such rows of an exchange, or with only their keys. Their functions must be pure. */
+    long fileBytes(ExchangeNode exchange, boolean hasValues, CallSite site) {
+        PlanNode rows = exchange.input();
+        PlanNode measured = hasValues ? rows : exchange;
+        Long bytes = known.get(measured);
         if (bytes == null) {
             CallSite estimating = new CallSite("estimate size for " + site.operation(), site.place());
-            bytes = context.measureFirstPartition(rows, estimating) * rows.partitions() / OBJECT_BYTES_PER_FILE_BYTE;
-            known.put(rows, bytes);
+            SerializableFunction<Object, Object> part = hasValues ? row -> row : exchange.key();
+            bytes = context.measureFirstPartition(rows, part, estimating)
+                    * rows.partitions()
+                    / OBJECT_BYTES_PER_FILE_BYTE;
+            known.put(measured, bytes);
         }
         return bytes;
     }

@@ -12,6 +12,7 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import java.util.HashMap;
@@ -114,7 +115,13 @@ final class BroadcastSmallSide extends OptionalRule {
      * @param isCounted whether the result must have as many partitions as the shuffle join
      * @param needsPurity whether an impure function rules out a broadcast, after which each reader of the join would call it again
      */
-    private record Limits(boolean isCounted, boolean needsPurity, List<Integer> buildSides) {}
+    private record Limits(boolean isCounted, boolean needsPurity, List<Integer> buildSides) {
+        /** A join in place has taken its partition count from its small side, so the large side's own count may replace that. */
+        boolean allowsPartitions(int ofProbeSide, int ofJoin) {
+            boolean isInPlace = buildSides.size() == 1;
+            return !isCounted || ofProbeSide == ofJoin || (isInPlace && ofProbeSide > ofJoin);
+        }
+    }
 
     private Optional<PlanNode> replace(PlanNode join, List<PlanNode> inputs, Limits limits, Request request) {
         if (join instanceof ReduceNode shuffleJoin) {
@@ -191,31 +198,46 @@ final class BroadcastSmallSide extends OptionalRule {
             return Optional.empty();
         }
         List<Integer> sides = limits.buildSides().stream()
-                .filter(side -> !limits.isCounted()
-                        || join.exchanges().get(1 - side).input().partitions() == join.partitions())
+                .filter(side -> limits.allowsPartitions(
+                        join.exchanges().get(1 - side).input().partitions(), join.partitions()))
                 .filter(side -> favors(join, side, 0, files[1 - side]))
                 .toList();
         if (sides.isEmpty() || ((limits.needsPurity() || readsCollection(join)) && !isPure(join))) {
             return Optional.empty();
         }
-        // A large side may be small after its filters or its aggregation. It is sampled only if that could change the
-        // decision.
+        // A large side may be small after pruning, its filters or its aggregation.
+        // It is sampled only if that could change the decision.
         for (boolean samples : List.of(false, true)) {
-            for (int side : sides) {
-                long[] bytes = files.clone();
-                bytes[side] = samples ? sampledBytes(join, exchanges, side, files[side]) : files[side];
-                if (favors(join, side, bytes[side], bytes[1 - side])) {
-                    return broadcast(join, exchanges, side, bytes, request);
+            for (boolean prunes : List.of(false, true)) {
+                long[] sizes = prunes ? scannedBytes(join, exchanges, files) : files;
+                for (int side : sides) {
+                    long[] bytes = sizes.clone();
+                    bytes[side] = samples ? sampledBytes(join, exchanges, side, sizes[side]) : sizes[side];
+                    if (favors(join, side, bytes[side], bytes[1 - side])) {
+                        return broadcast(join, exchanges, side, bytes, request);
+                    }
                 }
             }
         }
         return Optional.empty();
     }
 
+    /** These sizes depend on the action, so only a pure join uses them. They are positive, since a limit of 0 turns broadcasts off. */
+    private long[] scannedBytes(ReduceNode join, List<PlanNode> exchanges, long[] files) {
+        return isPure(join)
+                ? EITHER_SIDE.stream()
+                        .mapToLong(side -> Math.max(
+                                1, ScanColumns.bytes(exchanges.get(side)).orElse(files[side])))
+                        .toArray()
+                : files;
+    }
+
     private long sampledBytes(ReduceNode join, List<PlanNode> exchanges, int side, long bytes) {
         PlanNode rows = exchanges.get(side).inputs().get(0);
         if (shufflesScan(exchanges.get(1 - side)) && AggregateSizes.isAggregate(rows) && isPure(join)) {
-            return aggregates.fileBytes(rows, join.callSite());
+            boolean hasValues = !(join.operator() instanceof ReduceOperator.Join plain)
+                    || plain.type().emitsPairs();
+            return aggregates.fileBytes((ExchangeNode) exchanges.get(side), hasValues, join.callSite());
         }
         return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
     }

@@ -54,8 +54,8 @@ public interface PlanContext {
     /** Runs a job that returns the number of rows in each partition. */
     long[] countRows(PlanNode plan, CallSite site);
 
-    /** Runs a job that estimates the size of the first partition as objects. */
-    long measureFirstPartition(PlanNode plan, CallSite site);
+    /** Runs a job that estimates the size as objects of a part of each row in the first partition. */
+    long measureFirstPartition(PlanNode plan, SerializableFunction<Object, Object> part, CallSite site);
 
     /** Returns whether a join of inputs with these file sizes should broadcast the smaller one. */
     boolean favorsBroadcast(PlanNode join, long leftBytes, long rightBytes);

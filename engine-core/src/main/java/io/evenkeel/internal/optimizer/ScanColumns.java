@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.RandomOperator;
+import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
@@ -23,24 +24,44 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Describes for {@code explain()} which columns each scan of records reads, and why if it reads all. Stateless. */
+/** Finds which columns each scan of records reads, and why if it reads all. Stateless. */
 final class ScanColumns {
 
     private ScanColumns() {}
 
     /** The columns that one scan reads. */
-    record Scan(String text, boolean isPruned) {}
+    record Scan(String text, List<String> pruned) {
+        boolean isPruned() {
+            return !pruned.isEmpty();
+        }
+    }
+
+    /** Estimates the size of the columns that an exchange reads; empty unless it is in the stage of a file scan. */
+    static OptionalLong bytes(PlanNode exchange) {
+        if (!(InPlaceReductions.belowPipes(exchange.inputs().get(0)) instanceof SourceNode source
+                && source.source() instanceof FileSource<?> files)) {
+            return OptionalLong.empty();
+        }
+        Scan scan = of(exchange, true).getOrDefault(source.id(), all(""));
+        return OptionalLong.of(
+                files.scannedBytes(ScannedRows.of(files).map(ScannedRows::names).orElse(List.of()), scan.pruned()));
+    }
 
     /** A consumer of rows, with the functions through which it reads them; none if it takes whole rows. */
     private record Reader(PlanNode node, List<Object> functions) {}
 
     /** Returns the scans of an optimized plan, by the id of their source node. */
     static Map<NodeId, Scan> of(PlanNode root, OptimizerSettings settings) {
+        return of(root, settings.isEnabled(RuleName.PRUNE_COLUMNS) && settings.isEnabled(RuleName.VECTORIZE));
+    }
+
+    private static Map<NodeId, Scan> of(PlanNode root, boolean prunes) {
         List<PlanNode> nodes = PlanOrder.of(root);
-        boolean prunes = settings.isEnabled(RuleName.PRUNE_COLUMNS) && settings.isEnabled(RuleName.VECTORIZE);
         Map<PlanNode, List<Reader>> readers = new HashMap<>();
         Map<NodeId, Scan> scans = new HashMap<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
@@ -112,7 +133,7 @@ final class ScanColumns {
     }
 
     private static Scan all(String reason) {
-        return new Scan("reads all columns" + reason, false);
+        return new Scan("reads all columns" + reason, List.of());
     }
 
     private static Scan scan(ScannedRows rows, List<Reader> readers) {
@@ -140,6 +161,11 @@ final class ScanColumns {
             return all("");
         }
         String names = read.stream().mapToObj(rows.names()::get).collect(Collectors.joining(", "));
-        return new Scan(read.isEmpty() ? "reads no columns, only the row count" : "reads " + names, true);
+        return new Scan(
+                read.isEmpty() ? "reads no columns, only the row count" : "reads " + names,
+                IntStream.range(0, rows.names().size())
+                        .filter(column -> !read.get(column))
+                        .mapToObj(rows.names()::get)
+                        .toList());
     }
 }

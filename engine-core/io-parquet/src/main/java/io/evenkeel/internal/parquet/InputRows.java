@@ -6,8 +6,10 @@ import io.evenkeel.internal.format.file.SplitPlan;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.PrunedFiles;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,14 +25,21 @@ import org.apache.parquet.schema.MessageType;
  * @param shape the row representation
  * @param files all files of the input
  * @param findings a description of the files and of the pruning
+ * @param columnBytes the compressed size in these row groups of each top-level column that the shape reads
  */
-record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Split> splits, String findings) {
+record InputRows<R>(
+        RowShape<R> shape,
+        PrunedFiles files,
+        List<ParquetSource.Split> splits,
+        String findings,
+        Map<String, Long> columnBytes) {
 
     /** A row group and the size of the columns that are read from it. */
     private record Sized(RowGroups group, long bytes) {}
 
-    /** Copies the list. */
+    /** Copies the collections. */
     InputRows {
+        columnBytes = Map.copyOf(columnBytes);
         splits = List.copyOf(splits);
     }
 
@@ -57,6 +66,7 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
             known = filtered;
         }
         List<Sized> groups = new ArrayList<>();
+        Map<String, Long> columnBytes = new HashMap<>();
         int all = 0;
         for (Footer file : files) {
             GroupType projection = ParquetSource.reading(file.file(), file.columns(), file.metadata(), known)
@@ -67,7 +77,7 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
                 if (!(known instanceof FilteredShape<R> filtered) || mayBeWanted(filtered, file, block)) {
                     groups.add(new Sized(
                             new RowGroups(file.file(), i, i + 1, block.getRowCount()),
-                            bytesOf(file.file(), block, projection)));
+                            addBytes(file.file(), block, projection, columnBytes)));
                 }
             }
         }
@@ -86,7 +96,8 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
                         .stream()
                         .map(InputRows::split)
                         .toList(),
-                findings.line() + wanted.findings(skippedGroups));
+                findings.line() + wanted.findings(skippedGroups),
+                columnBytes);
     }
 
     static boolean mayBeWanted(FilteredShape<?> rows, Footer file, BlockMetaData group) {
@@ -99,13 +110,17 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
         }
     }
 
-    private static long bytesOf(FilePiece file, BlockMetaData block, GroupType projection) {
+    /** Adds the sizes of the chunks that are read to those of their columns, and returns their sum. */
+    private static long addBytes(
+            FilePiece file, BlockMetaData block, GroupType projection, Map<String, Long> columnBytes) {
         Set<List<String>> read = new HashSet<>();
         new MessageType("read", projection.getFields()).getPaths().forEach(path -> read.add(List.of(path)));
         long bytes = 0;
         for (ColumnChunkMetaData chunk : block.getColumns()) {
             if (read.contains(List.of(chunk.getPath().toArray()))) {
-                bytes += bytesOf(file, chunk);
+                long size = bytesOf(file, chunk);
+                columnBytes.merge(chunk.getPath().toArray()[0], size, Long::sum);
+                bytes += size;
             }
         }
         return bytes;

@@ -9,15 +9,19 @@ import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.PrunedFiles;
 import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,9 @@ public final class ParquetSource<R> implements FileSource<R> {
 
     private static final double MAX_IMBALANCE = 1.1;
 
+    /** A row takes memory in a hash table, however well its columns compress. */
+    private static final long MIN_ROW_BYTES = 12;
+
     private final String input;
     private final RowShape<R> shape;
     private final int partitions;
@@ -43,6 +50,7 @@ public final class ParquetSource<R> implements FileSource<R> {
     private final String findings;
     private final transient @Nullable List<Split> splits;
     private final transient @Nullable PrunedFiles files;
+    private final transient @Nullable Map<String, Long> columnBytes;
     private final int minTasks;
 
     /** The input of one partition. */
@@ -67,6 +75,7 @@ public final class ParquetSource<R> implements FileSource<R> {
         this.splits = rows.splits();
         this.totalRows = rows.splits().stream().mapToLong(Split::rows).sum();
         this.files = rows.files();
+        this.columnBytes = rows.columnBytes();
     }
 
     /** Returns a source that reads an input as records. */
@@ -113,7 +122,10 @@ public final class ParquetSource<R> implements FileSource<R> {
 
     private ParquetSource<R> with(List<Split> others, int tasks) {
         return new ParquetSource<>(
-                input, new InputRows<>(shape, Objects.requireNonNull(files), others, findings), tasks);
+                input,
+                new InputRows<>(
+                        shape, Objects.requireNonNull(files), others, findings, Objects.requireNonNull(columnBytes)),
+                tasks);
     }
 
     /** Returns how the rows of a file are read. */
@@ -185,6 +197,25 @@ public final class ParquetSource<R> implements FileSource<R> {
     @Override
     public List<StoredFile> files() {
         return files == null ? List.of() : files.stored();
+    }
+
+    @Override
+    public long scannedBytes(List<String> columns, List<String> pruned) {
+        Predicate<String> isPruned =
+                rowClass().map(rows -> holdsAnyOf(rows, Set.copyOf(pruned))).orElse(column -> false);
+        long read = Objects.requireNonNull(columnBytes).entrySet().stream()
+                .filter(column -> !isPruned.test(column.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        return Math.max(MIN_ROW_BYTES * totalRows, read);
+    }
+
+    /** Returns the test whether a stored column is read into one of some properties. */
+    private static Predicate<String> holdsAnyOf(RowClass rows, Set<String> properties) {
+        RecordColumns mapping = RecordColumns.of(rows);
+        return column -> mapping.componentOf(column).stream()
+                .anyMatch(index ->
+                        properties.contains(rows.properties().get(index).name()));
     }
 
     @Override

@@ -11,6 +11,18 @@ public interface FileSource<T> extends RowSource<T> {
     /** Returns the files it reads, in order; empty ones may be left out. Called at the driver. */
     List<StoredFile> files();
 
+    /**
+     * Estimates the size of files that hold only what a scan returns. Called at the driver. Without statistics, columns are assumed to be equally large,
+     * and to leave at least a quarter.
+     *
+     * @param columns the names of the columns in the rows; empty if they cannot be pruned
+     * @param pruned those that are not read
+     */
+    default long scannedBytes(List<String> columns, List<String> pruned) {
+        double share = Math.max(0.25, 1 - (double) pruned.size() / Math.max(1, columns.size()));
+        return (long) (share * files().stream().mapToLong(StoredFile::size).sum());
+    }
+
     /** Returns the paths that the output directory of an overwrite must not be or contain. Called at the driver. */
     default List<StoredFile> protectedPaths() {
         return files();
