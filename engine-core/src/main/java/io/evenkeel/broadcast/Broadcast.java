@@ -3,6 +3,7 @@ package io.evenkeel.broadcast;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.id.BroadcastId;
+import io.evenkeel.internal.id.BroadcastKind;
 import java.io.Serializable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ public final class Broadcast<T> implements Serializable {
 
     private final BroadcastId id;
     private final String createdAt;
+
+    private final BroadcastKind kind;
 
     /** The driver's state; null in tasks. */
     private final transient @Nullable DriverSide<T> driver;
@@ -56,6 +59,7 @@ public final class Broadcast<T> implements Serializable {
     public Broadcast(BroadcastId id, String createdAt, T value, Control control) {
         this.id = id;
         this.createdAt = createdAt;
+        this.kind = BroadcastKind.of(value);
         this.driver = new DriverSide<>(value, control, new AtomicReference<>());
     }
 
@@ -67,6 +71,11 @@ public final class Broadcast<T> implements Serializable {
     /** Returns the id that is unique across sessions. */
     public BroadcastId identity() {
         return id;
+    }
+
+    /** Returns what the engine may assume about the value. */
+    public BroadcastKind kind() {
+        return kind;
     }
 
     /** Sets the reader that provides the executor's copy. The engine calls this in a task. */

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Placeholders;
@@ -58,7 +59,10 @@ public record ComputedColumns(
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
                     Template.class,
-                    List.of(records.assembler(used), function, RowShredder.of(onlyNew(form, columns))));
+                    List.of(
+                            records.assembler(used),
+                            FunctionKey.of(function).map(key -> function),
+                            RowShredder.of(onlyNew(form, columns))));
             Placeholders placeholders = passedOn.isEmpty() ? Placeholders.NONE : new Placeholders(passedOn);
             return Optional.of(
                     new ComputedColumns(records.on(form), columns, List.copyOf(types), used, placeholders, loops));
@@ -142,9 +146,16 @@ public record ComputedColumns(
     /**
      * Returns the new columns, which are filled at the given positions.
      *
+     * @param function the task's copy
      * @return null if the values are too large, or the function failed: it does so again row by row, which reports the row
      */
-    public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count, VectorWriter[] writers) {
+    public Vector @Nullable [] compute(
+            SerializableFunction<Object, Object> function,
+            Vector[] columns,
+            int rows,
+            int[] positions,
+            int count,
+            VectorWriter[] writers) {
         Vector[] all = Arrays.copyOf(columns, writers.length);
         for (int i = columns.length; i < all.length; i++) {
             writers[i].nextBatch(rows);
@@ -160,7 +171,7 @@ public record ComputedColumns(
                 if (from > 0 && bytes(writers, columns.length) > MAX_BYTES) {
                     return null;
                 }
-                loops.run(inputs, positions, from, Math.min(count, from + step), writers);
+                loops.run(function, inputs, positions, from, Math.min(count, from + step), writers);
             }
             for (int i = columns.length; i < writers.length; i++) {
                 if (!writers[i].resolve(columns, positions, count)) {
@@ -184,24 +195,41 @@ public record ComputedColumns(
 
     /** The loop. Each function gets a class of its own, as for {@link WorkLoops}. */
     abstract static class Loops {
-        abstract void run(Vector[] columns, int[] positions, int from, int to, VectorWriter[] writers) throws Exception;
+        abstract void run(
+                SerializableFunction<Object, Object> function,
+                Vector[] columns,
+                int[] positions,
+                int from,
+                int to,
+                VectorWriter[] writers)
+                throws Exception;
     }
 
     /** The template of which each loop class is a copy. */
     static final class Template extends Loops {
         private static final RowAssembler MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, RowAssembler.class);
 
+        /** Null if it captures a broadcast variable, whose value this class must not retain. */
         @SuppressWarnings("unchecked") // as it was given
-        private static final SerializableFunction<Object, Object> FUNCTION =
-                TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
+        private static final @Nullable SerializableFunction<Object, Object> FUNCTION =
+                (SerializableFunction<Object, Object>) TemplateClass.constant(MethodHandles.lookup(), 1, Optional.class)
+                        .orElse(null);
 
         private static final RowShredder STORE = TemplateClass.constant(MethodHandles.lookup(), 2, RowShredder.class);
 
         @Override
-        void run(Vector[] columns, int[] positions, int from, int to, VectorWriter[] writers) throws Exception {
+        void run(
+                SerializableFunction<Object, Object> function,
+                Vector[] columns,
+                int[] positions,
+                int from,
+                int to,
+                VectorWriter[] writers)
+                throws Exception {
+            SerializableFunction<Object, Object> called = FUNCTION == null ? function : FUNCTION;
             MAKE.preload(columns);
             for (int row = from; row < to; row++) {
-                STORE.store(FUNCTION.apply(MAKE.make(columns, positions[row])), writers, positions[row]);
+                STORE.store(called.apply(MAKE.make(columns, positions[row])), writers, positions[row]);
             }
         }
     }

@@ -65,7 +65,7 @@ final class Projection {
      */
     static Optional<RowForm> computing(Object function, RowForm rows, BitSet used, BitSet passedOn) {
         Analysis analysis = LambdaAnalyzer.analyze(function, rows);
-        if (!analysis.isPure()) {
+        if (!analysis.isPureInTask()) {
             return Optional.empty();
         }
         Projection projection = new Projection(rows);

@@ -136,7 +136,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Returns a function's results as columns after the first {@code columns}; empty if it is impure. */
     public Optional<ComputedColumns> computed(SerializableFunction<Object, Object> function, int columns) {
-        return FunctionKey.of(function)
+        return FunctionKey.withSharedVariables(function)
                 .flatMap(key ->
                         COMPUTED.get(List.of(this, key, columns), () -> ComputedColumns.of(this, function, columns)));
     }

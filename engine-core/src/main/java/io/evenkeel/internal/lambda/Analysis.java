@@ -24,6 +24,9 @@ public record Analysis(
     /** Larger read sets become "everything", since they can double with each operator of a plan. */
     private static final int MAX_READ_SIZE = 1_000;
 
+    /** The impurity of a function that has no other. */
+    static final String READS_BROADCAST = "reads a broadcast variable";
+
     /** Returns the analysis of a function about which nothing is proven. */
     static Analysis opaque(String reason) {
         return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, true, true);
@@ -32,6 +35,14 @@ public record Analysis(
     /** Returns whether calls may be memoised, reordered or repeated. */
     public boolean isPure() {
         return impurity == null;
+    }
+
+    /**
+     * Returns whether that holds within one task. The value of a broadcast variable is constant there, but a later job cannot repeat the
+     * calls once the program has destroyed it.
+     */
+    public boolean isPureInTask() {
+        return isPure() || READS_BROADCAST.equals(impurity);
     }
 
     /** Returns whether a call whose result is unused or known may be skipped. */

@@ -1,9 +1,11 @@
 package io.evenkeel.internal.lambda;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.id.BroadcastKind;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Closure;
@@ -288,6 +290,11 @@ final class Calls {
                     ? OptionalCalls.call(this, target, arguments)
                     : OptionalCalls.onPath(findings.path, target, arguments);
             return ofOptional != null ? ofOptional : jdk.call(target, arguments);
+        } else if (target.getDeclaringClass() == Broadcast.class
+                && target.getName().equals("value")
+                && arguments.get(0) instanceof Captured handle
+                && handle.object() instanceof Broadcast<?> broadcast) {
+            return valueOf(broadcast);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
             return RowCalls.call(target, arguments, findings, values);
         } else if (EngineFunctions.walksObjects(target)) {
@@ -300,6 +307,16 @@ final class Calls {
         }
         MethodType type = MethodType.methodType(target.getReturnType(), target.getParameterTypes());
         return follow(target.getDeclaringClass(), target.getName(), type, arguments);
+    }
+
+    private Value valueOf(Broadcast<?> broadcast) {
+        boolean isTable = broadcast.kind() == BroadcastKind.TABLE;
+        ExpressionBuilder expressions = findings.expressions();
+        if (isTable && expressions != null) {
+            return expressions.lookups.fetch(broadcast);
+        }
+        findings.readsBroadcast();
+        return isTable ? JdkCalls.IMMUTABLE_COLLECTION : Computed.UNKNOWN;
     }
 
     /** A call that may be the first use of a class is not skipped, since the static initialiser can throw. */

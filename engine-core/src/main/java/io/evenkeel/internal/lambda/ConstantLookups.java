@@ -1,17 +1,24 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}. Confined to one thread. */
+/** Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a broadcast variable. Confined to one thread. */
 final class ConstantLookups {
+    /** Each task checks the classes of all values, and could not memoise many more. */
+    private static final int MAX_BROADCAST_VALUES = 1 << 18;
+
+    private final Set<Value> broadcasts = new HashSet<>();
     private final ExecutionPath path;
     private final ExpressionBuilder expressions;
 
@@ -21,8 +28,20 @@ final class ConstantLookups {
     }
 
     /** Returns whether a value is such a constant. */
-    static boolean isTable(Value value) {
-        return value instanceof Value.Captured && ConstantClasses.isHolder(value.type());
+    boolean isTable(Value value) {
+        return value instanceof Value.Captured
+                && (ConstantClasses.isHolder(value.type()) || broadcasts.contains(value));
+    }
+
+    /** Returns the table of a broadcast variable as a constant, or an unknown value if it is large. The trace must not outlive the task. */
+    Value fetch(Broadcast<?> broadcast) {
+        Object table = broadcast.value();
+        if ((table instanceof Map<?, ?> map ? map.size() : ((Collection<?>) table).size()) > MAX_BROADCAST_VALUES) {
+            return path.findings.unknown("reads a large table", List.of(), Object.class);
+        }
+        Value constant = new Value.Captured(table);
+        broadcasts.add(constant);
+        return constant;
     }
 
     /** Interprets a call whose first argument {@link #isTable}; returns null if it is no lookup of immutable values. */

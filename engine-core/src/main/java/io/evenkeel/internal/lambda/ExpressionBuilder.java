@@ -61,6 +61,7 @@ final class ExpressionBuilder {
             "(" + ONE_CHARACTER + "|\\\\[sSwWdDtn]|\\\\[pP]\\{\\w+}|\\[([^\\[\\]\\\\]|\\\\[^QEc])+])\\+?");
 
     final EnumOperations enums;
+    final ConstantLookups lookups;
 
     private final ExecutionPath path;
     private final RegexCalls regexes;
@@ -71,6 +72,7 @@ final class ExpressionBuilder {
 
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
+        this.lookups = new ConstantLookups(path, this);
         this.regexes = new RegexCalls(path, this);
         this.enums = new EnumOperations(path, this);
     }
@@ -145,8 +147,8 @@ final class ExpressionBuilder {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Class<?> owner = method.getDeclaringClass();
-        if (arguments.size() > 1 && ConstantLookups.isTable(arguments.get(0))) {
-            return new ConstantLookups(path, this).call(method, arguments);
+        if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
+            return lookups.call(method, arguments);
         } else if ((owner == List.class || owner == Collection.class)
                 && arguments.size() == 1
                 && !Modifier.isStatic(method.getModifiers())) {
@@ -348,7 +350,7 @@ final class ExpressionBuilder {
         Expression result = new Expression(name, method, operands, type);
         if (result.weight() > MAX_WEIGHT
                 || !operands.stream()
-                        .skip(isLookup(method) && ConstantLookups.isTable(operands.get(0)) ? 1 : 0)
+                        .skip(isLookup(method) && lookups.isTable(operands.get(0)) ? 1 : 0)
                         .allMatch(this::isOperand)) {
             return null;
         }

@@ -26,6 +26,7 @@ final class Findings {
     private PartsRead read = PartsRead.NOTHING;
     private Class<?> rowType = Object.class;
     private @Nullable String impurity;
+    private boolean readsBroadcast;
     private boolean mayThrow;
     private boolean branches;
     private boolean hashesElements;
@@ -81,7 +82,13 @@ final class Findings {
             impure(UNSTABLE_HASH);
         }
         selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
-        return new Analysis(read, rowType, result, impurity, mayThrow, branches);
+        return new Analysis(
+                read,
+                rowType,
+                result,
+                impurity == null && readsBroadcast ? Analysis.READS_BROADCAST : impurity,
+                mayThrow,
+                branches);
     }
 
     /** Records that the whole content of a value matters. */
@@ -117,6 +124,15 @@ final class Findings {
 
     void mayThrow() {
         mayThrow = true;
+    }
+
+    /** Records a read of a broadcast variable. It ends a path, since the value is not known. */
+    void readsBroadcast() {
+        readsBroadcast = true;
+        mayThrow = true;
+        if (path != null) {
+            impure("reads an unknown value");
+        }
     }
 
     void branches() {

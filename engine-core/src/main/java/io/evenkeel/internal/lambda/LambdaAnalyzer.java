@@ -175,7 +175,9 @@ public final class LambdaAnalyzer {
             Function<Throwable, T> ifFailed,
             Supplier<T> analysis) {
         try {
-            Optional<FunctionKey> key = FunctionKey.forAnalysis(function, MAX_CACHED_VALUES);
+            // A trace may refer to the value of a broadcast variable.
+            Optional<FunctionKey> key = FunctionKey.forAnalysis(function, MAX_CACHED_VALUES)
+                    .filter(any -> cache != TRACES || FunctionKey.of(function).isPresent());
             return key.isEmpty() ? analysis.get() : cache.get(List.of(key.get(), context), analysis);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return ifFailed.apply(e);

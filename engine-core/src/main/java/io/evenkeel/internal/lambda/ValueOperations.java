@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
@@ -9,8 +10,10 @@ import io.evenkeel.internal.lambda.Value.Struct;
 import io.evenkeel.internal.lambda.Value.Widened;
 import io.evenkeel.internal.record.Primitives;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -48,7 +51,9 @@ final class ValueOperations {
             findings.casts(input, type);
             return new Input(input.path(), type, false);
         }
-        return compute(type, value);
+        boolean isCollection =
+                ClassFiles.isJdk(type) && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type));
+        return isCollection && value.equals(JdkCalls.IMMUTABLE_COLLECTION) ? value : compute(type, value);
     }
 
     /** Converts a value to a declared type by casting, boxing, unboxing or widening it. */

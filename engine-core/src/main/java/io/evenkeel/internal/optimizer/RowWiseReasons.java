@@ -92,7 +92,8 @@ final class RowWiseReasons {
     }
 
     private static Optional<String> reason(KeyedSide side, @Nullable InputShape rows) {
-        return reason("key function", side.key(), rows).or(() -> reason("value function", side.value(), rows));
+        return reason("key function", side.key(), rows, false)
+                .or(() -> reason("value function", side.value(), rows, false));
     }
 
     private static Optional<String> reason(RowSource<?> source) {
@@ -111,9 +112,9 @@ final class RowWiseReasons {
 
     private static Optional<String> reason(Operator<?, ?> operator, @Nullable InputShape rows) {
         if (operator instanceof MapOperator<?, ?> map) {
-            return reason("function", map.function(), rows);
+            return reason("function", map.function(), rows, true);
         } else if (operator instanceof FilterOperator<?> filter) {
-            return reason("predicate", filter.predicate(), rows);
+            return reason("predicate", filter.predicate(), rows, true);
         }
         if (operator instanceof FlatMapOperator || operator instanceof MapMultiOperator) {
             return Optional.of(
@@ -126,17 +127,22 @@ final class RowWiseReasons {
     }
 
     /** The form describes the input of the whole function, so that is analysed if there is one, and otherwise each part. */
-    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows) {
+    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows, boolean isStep) {
         return Projections.userFunctions(function).stream()
                 .filter(part -> !PruneColumns.isSelection(part))
-                .flatMap(part -> problem(part, rows == null ? part : function, rows).stream())
+                .flatMap(part -> problem(part, rows == null ? part : function, rows, isStep).stream())
                 .findFirst()
                 .map(problem -> "the " + role + " " + problem);
     }
 
-    private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
+    private static Optional<String> problem(
+            Object function, Object analysed, @Nullable InputShape rows, boolean isStep) {
         if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
+        } else if (isStep
+                && FunctionKey.withSharedVariables(function).isPresent()
+                && LambdaAnalyzer.analyze(analysed, rows).isPureInTask()) {
+            return Optional.empty();
         } else if (FunctionKey.of(function).isPresent()) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is called for every row, since it " + cause);
         }

@@ -135,7 +135,7 @@ public final class GroupRecords implements Records<Object> {
             return new Pair<>(
                     cursor.key(), valueOrder == null ? new GroupValues(this, values) : sort(values, valueOrder));
         }
-        List<Iterable<Object>> sides = new ArrayList<>();
+        List<Iterable<Object>> sides = new ArrayList<>(schema.sides());
         for (int side = 0; side < schema.sides(); side++) {
             sides.add(new GroupValues(this, cursor.values(side)));
         }

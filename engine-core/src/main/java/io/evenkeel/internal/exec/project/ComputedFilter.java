@@ -12,7 +12,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates a filter as a {@link VectorizedFunction}, for as long as that needs no call for each row. Confined to the task's thread. */
+/** Evaluates a filter as a function whose results are a column. Confined to the task's thread. */
 final class ComputedFilter implements Prefilter.Marker {
     private record Outcome(SerializablePredicate<Object> filter) implements SerializableFunction<Object, Object> {
         @Override
@@ -24,15 +24,15 @@ final class ComputedFilter implements Prefilter.Marker {
     private final int earlier;
 
     private final int[] positions = new int[Batch.MAX_ROWS];
-    private @Nullable VectorizedFunction evaluator;
+    private @Nullable ColumnFunction evaluator;
 
-    private ComputedFilter(VectorizedFunction evaluator, int earlier) {
+    private ComputedFilter(ColumnFunction evaluator, int earlier) {
         this.evaluator = evaluator;
         this.earlier = earlier;
     }
 
     /**
-     * Returns the marker for rows like these; empty if the filter reads only primitives, or may capture mutable state.
+     * Returns the marker for rows like these that uses a {@link VectorizedFunction}; empty if the filter reads only primitives, or may capture mutable state.
      *
      * @param earlier the column that is 0 where earlier filters have rejected a row, or -1
      */
@@ -45,6 +45,24 @@ final class ComputedFilter implements Prefilter.Marker {
         return Optional.of(new ComputedFilter(
                 VectorizedFunction.of(records.form(), new Outcome(filter), new RowForm.Column(0, int.class), 0),
                 earlier));
+    }
+
+    /** Returns the marker that calls a filter which reads a broadcast variable, and so cannot be a pending step; empty for any other. */
+    static Optional<Prefilter.Marker> ofBroadcast(ColumnRows rows, SerializablePredicate<Object> filter, int earlier) {
+        if (FunctionKey.of(filter).isPresent()) {
+            return Optional.empty();
+        }
+        Outcome outcome = new Outcome(filter);
+        return rows.records().computed(outcome, rows.columns().length).map(computed -> {
+            FunctionEvaluator calls = new FunctionEvaluator(rows.records(), outcome, computed);
+            int mark = computed.rows().form().columns().length() - 1;
+            return new ComputedFilter(
+                    (columns, end, positions, count) -> {
+                        Vector[] all = calls.evaluate(columns, end, positions, count, true);
+                        return all == null ? null : new Vector[] {all[mark]};
+                    },
+                    earlier);
+        });
     }
 
     @Override

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * that has given up is not tried again. Confined to the task's thread.
  */
 final class FunctionEvaluator {
+    private final SerializableFunction<Object, Object> function;
     private final ComputedColumns computed;
     private final Deque<ColumnFunction> shortcuts = new ArrayDeque<>();
     private VectorWriter @Nullable [] writers;
 
     /** @param records creates the arguments of the function */
     FunctionEvaluator(RecordLoops records, SerializableFunction<Object, Object> function, ComputedColumns computed) {
+        this.function = function;
         this.computed = computed;
         if (records.reads().rules().eliminatesCalls()) {
             MemoizedColumns.of(records.form(), computed, this::call).ifPresent(shortcuts::add);
@@ -63,6 +65,6 @@ final class FunctionEvaluator {
 
     private Vector @Nullable [] call(Vector[] columns, int rows, int[] positions, int count) {
         writers = writers == null ? computed.newWriters() : writers;
-        return computed.compute(columns, rows, positions, count, writers);
+        return computed.compute(function, columns, rows, positions, count, writers);
     }
 }

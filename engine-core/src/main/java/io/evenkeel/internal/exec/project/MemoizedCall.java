@@ -16,7 +16,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +57,21 @@ final class MemoizedCall {
     }
 
     static RowForm compile(ExpressionCompiler compiler, Expression expression) {
-        compiler.resources.reserveMemo(columnsRead(compiler, expression));
-        return new MemoizedCall(compiler, expression).addSteps(compiler);
+        int entries = tableEntries(expression);
+        compiler.resources.reserveMemo(entries > Batch.MAX_ROWS ? new BitSet() : columnsRead(compiler, expression));
+        return new MemoizedCall(compiler, expression).addSteps(compiler, entries);
+    }
+
+    /** Returns the size of the largest table that the calls look up, which predicts the number of their inputs. */
+    private static int tableEntries(Value value) {
+        if (value instanceof Expression call) {
+            return call.operands().stream()
+                    .mapToInt(MemoizedCall::tableEntries)
+                    .max()
+                    .orElse(0);
+        }
+        Object constant = value instanceof Value.Captured captured ? captured.object() : null;
+        return constant instanceof Map<?, ?> map ? map.size() : constant instanceof Collection<?> all ? all.size() : 0;
     }
 
     /** Returns the columns of the batch that the calls read without a kernel in between. */
@@ -69,8 +84,9 @@ final class MemoizedCall {
         return columns;
     }
 
-    private RowForm addSteps(ExpressionCompiler compiler) {
+    private RowForm addSteps(ExpressionCompiler compiler, int expectedInputs) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
+        memo.expectValues(expectedInputs);
         int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
         int first = compiler.program.add((registers, count) -> {
             Vector[] found = memo.compute(registers, count, allRows, count);

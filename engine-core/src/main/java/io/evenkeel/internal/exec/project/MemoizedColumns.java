@@ -21,16 +21,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoizedColumns implements ColumnFunction {
 
-    /** The table then takes 2 MB. */
+    /** The table then takes 4 MB. */
     private static final int MAX_BITS = 20;
 
     /** It stops when the calls exceed this number by a quarter of the rows. */
     private static final int FREE_CALLS = 1 << 12;
 
     /** The results are forgotten when they reach one of these limits. */
-    private static final int MAX_RESULTS = Character.MAX_VALUE - Batch.MAX_ROWS;
+    private static final int MAX_RESULTS = (1 << 16) - Batch.MAX_ROWS;
 
     private static final int MAX_BYTES = 1 << 20;
+
+    /** The limits rise for up to so many expected values, by this size for each. */
+    private static final int MAX_EXPECTED_VALUES =
+            (int) Math.min(1 << 18, Runtime.getRuntime().maxMemory() >> 13);
+
+    private static final int EXPECTED_VALUE_BYTES = 32;
 
     private final ColumnFunction function;
     private final List<Class<?>> types;
@@ -39,7 +45,7 @@ final class MemoizedColumns implements ColumnFunction {
     private @Nullable KeyNumbers numbers;
 
     /** For each number, its row in {@link #results} plus 1, or 0. */
-    private char[] table = {};
+    private int[] table = {};
 
     private final VectorWriter[] results;
     private int resultCount;
@@ -51,6 +57,7 @@ final class MemoizedColumns implements ColumnFunction {
 
     private long rows;
     private long calls;
+    private int expectedValues;
 
     private MemoizedColumns(RowForm form, BitSet used, List<Class<?>> types, ColumnFunction function) {
         this.form = form;
@@ -73,6 +80,11 @@ final class MemoizedColumns implements ColumnFunction {
     static MemoizedColumns ofValues(List<RowForm> values, List<Class<?>> types, ColumnFunction function) {
         RowForm all = new RowForm.Elements(Object[].class, values);
         return new MemoizedColumns(all, all.columns(), types, function);
+    }
+
+    /** Allows a call and a result for each of so many values, although they take a while to repeat. */
+    void expectValues(int values) {
+        expectedValues = Math.min(values, MAX_EXPECTED_VALUES);
     }
 
     /** Also returns null if memoising does not pay. It must not be used again after that. */
@@ -117,18 +129,21 @@ final class MemoizedColumns implements ColumnFunction {
     }
 
     private boolean hasTooManyValues() {
-        return calls > FREE_CALLS + rows / 4;
+        return calls > FREE_CALLS + expectedValues + rows / 4;
     }
 
     /** Makes the numbering and the table apply to some vectors, and returns whether that is possible. */
     private boolean prepare(Vector[] columns, int end) {
-        if (numbers != null && resultCount < MAX_RESULTS && bytes() < MAX_BYTES && numbers.fits(columns, end)) {
+        if (numbers != null
+                && resultCount < MAX_RESULTS + expectedValues
+                && bytes() < MAX_BYTES + (long) EXPECTED_VALUE_BYTES * expectedValues
+                && numbers.fits(columns, end)) {
             return true;
         }
         Optional<KeyNumbers> others = KeyNumbers.of(used, form, columns, end, MAX_BITS);
         if (others.isPresent()) {
             numbers = others.get();
-            table = new char[1 << numbers.bits()];
+            table = new int[1 << numbers.bits()];
             resultCount = 0;
             Arrays.setAll(results, i -> new VectorWriter(types.get(i), VectorWriter.Usage.SCAN, new ObjectSizes()));
         }
@@ -150,7 +165,7 @@ final class MemoizedColumns implements ColumnFunction {
             int number = (int) rowNumbers[row];
             if (table[number] == 0) {
                 newPositions[added++] = positions[row];
-                table[number] = (char) (resultCount + added);
+                table[number] = resultCount + added;
             }
         }
         return added;

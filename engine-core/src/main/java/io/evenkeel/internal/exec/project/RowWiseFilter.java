@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Runs a first filter that no generated loop can hold, such as one that captures a {@code HashSet} or a broadcast variable. Like
+ * Runs a first filter that no generated loop can hold, such as one that captures a {@code HashSet}. Like
  * such a loop, it gives the filter only the columns that it reads, and creates the whole row only if that passes. Confined to the
  * task's thread.
  */

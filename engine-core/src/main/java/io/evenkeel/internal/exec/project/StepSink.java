@@ -38,6 +38,9 @@ public abstract sealed class StepSink implements ColumnSink {
      */
     private boolean takesSingleRows;
 
+    /** Whether this is a filter that no loop can hold, and whose prefilter has replaced it so far. */
+    private boolean triesSelection;
+
     /** The pending steps including this one. */
     private List<RowWork.Step> after = List.of();
 
@@ -60,6 +63,13 @@ public abstract sealed class StepSink implements ColumnSink {
             last = columns;
             add(columns);
         }
+        ColumnRows selected = triesSelection && prefilter != null ? prefilter.apply(columns) : null;
+        if (selected != null && selected.steps().get(0).isSelection()) {
+            int taken = next.acceptAll(selected);
+            triesSelection = taken != 0;
+            return taken;
+        }
+        triesSelection = false;
         if (takesSingleRows) {
             return columns.push(this);
         } else if (rowWiseFilter != null && rowWiseFilter.isSelective()) {
@@ -102,6 +112,7 @@ public abstract sealed class StepSink implements ColumnSink {
         after = new PendingSteps(StepFusion.fitting(all));
         given = function == null ? rows : null;
         boolean hasLoop = RowWork.ofSteps(after).identity().isPresent();
+        triesSelection = !hasLoop && !takesSingleRows;
         takesSingleRows |= !hasLoop && computing == null && !columns.steps().isEmpty();
         rowWiseFilter = hasLoop || takesSingleRows || condition == null
                 ? null
