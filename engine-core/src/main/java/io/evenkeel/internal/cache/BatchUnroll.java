@@ -1,5 +1,6 @@
 package io.evenkeel.internal.cache;
 
+import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.exec.project.CachedBatch;
 import io.evenkeel.internal.exec.project.CachedBatches;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -25,9 +26,9 @@ final class BatchUnroll implements Closeable {
     private final Progress progress;
     private boolean full;
 
-    BatchUnroll(UnrollMemory memory, ObjectSizes sizes, Progress progress) {
+    BatchUnroll(UnrollMemory memory, ObjectSizes sizes, CodecRegistry codecs, Progress progress) {
         this.memory = memory;
-        this.batches = new CachedBatches(sizes);
+        this.batches = new CachedBatches(sizes, codecs);
         this.progress = progress;
     }
 

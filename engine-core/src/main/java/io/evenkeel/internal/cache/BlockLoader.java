@@ -47,6 +47,7 @@ final class BlockLoader {
         BatchUnroll unroll = new BatchUnroll(
                 store.unrollMemory(block.id(), MemoryMode.of(block.level().usesOffHeap())),
                 store.objectSizes(),
+                store.codecs(),
                 progress);
         try {
             if (unroll.fill(rows)) {

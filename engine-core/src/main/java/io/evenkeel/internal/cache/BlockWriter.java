@@ -48,8 +48,8 @@ final class BlockWriter {
     }
 
     private Records<Object> keepObjects(Records<Object> rows) throws Exception {
-        BatchUnroll unroll =
-                new BatchUnroll(store.unrollMemory(id, MemoryMode.ON_HEAP), store.objectSizes(), new Progress(check));
+        BatchUnroll unroll = new BatchUnroll(
+                store.unrollMemory(id, MemoryMode.ON_HEAP), store.objectSizes(), codecs, new Progress(check));
         try {
             if (unroll.fill(rows)) {
                 rows.close();

@@ -2,8 +2,11 @@ package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,10 @@ public final class VectorWriter {
 
     private final Vector vector = new Vector();
     private final @Nullable Codec<Object> codec;
+
+    /** Encodes the lists of integers in a column of other objects; null if they stay objects too. */
+    private final @Nullable Codec<Object> lists;
+
     private final Usage usage;
     private final ObjectSizes sizes;
     private Dictionary dictionary = Dictionary.EMPTY;
@@ -71,7 +78,21 @@ public final class VectorWriter {
 
     /** @param type a primitive type, or a class that all values have */
     public VectorWriter(Class<?> type, Usage usage, ObjectSizes sizes) {
+        this(type, usage, sizes, null);
+    }
+
+    /**
+     * Returns a writer for a cache. It also encodes lists of integers, such as the edges of a vertex: boxed, they take several times the
+     * memory, and the garbage collector visits each element.
+     */
+    public static VectorWriter forCache(Class<?> type, ObjectSizes sizes, CodecRegistry codecs) {
+        return new VectorWriter(
+                type, Usage.CACHE, sizes, type.isAssignableFrom(ArrayList.class) ? codecs.forValue(List.of()) : null);
+    }
+
+    private VectorWriter(Class<?> type, Usage usage, ObjectSizes sizes, @Nullable Codec<Object> lists) {
         this.codec = CodecRegistry.forImmutable(type).orElse(null);
+        this.lists = lists;
         this.usage = usage;
         this.sizes = sizes;
         if (!type.isPrimitive()) {
@@ -85,7 +106,9 @@ public final class VectorWriter {
         use(
                 index != null
                         ? index.dictionary()
-                        : isShared ? Dictionary.of(null) : Dictionary.flat(codec, entries, length));
+                        : isShared
+                                ? Dictionary.of(null)
+                                : Dictionary.flat(codec == null ? lists : codec, entries, length));
     }
 
     private void use(Dictionary empty) {
@@ -175,11 +198,22 @@ public final class VectorWriter {
     private int idOf(Object value) {
         if (codec != null && codec.accepts(value) && hasRoom(value instanceof String text ? text.length() : 0)) {
             return intern(dictionary.add(value));
+        } else if (lists != null && value instanceof List<?> list && isEncodable(list)) {
+            return dictionary.add(value);
         }
         RowSizes known = objects == null ? new RowSizes(sizes) : objects;
         objects = known;
         known.add(value);
         return dictionary.addObject(value);
+    }
+
+    private boolean isEncodable(List<?> list) {
+        boolean isPlain = (list.getClass() == ArrayList.class || ConstantClasses.isHolder(list.getClass()))
+                && hasRoom((long) Long.BYTES * list.size());
+        for (int i = 0; isPlain && i < list.size(); i++) {
+            isPlain = list.get(i) instanceof Long || list.get(i) instanceof Integer;
+        }
+        return isPlain;
     }
 
     private boolean hasRoom(long length) {

@@ -15,6 +15,7 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -167,7 +168,7 @@ final class LogicalTypesTest {
     void cachedValuesAreProjectedIntoBatches() {
         Seeds.each("LogicalTypesTest#cache", 10, seed -> {
             List<Object> rows = rows(seed);
-            CachedBatches cache = new CachedBatches(new ObjectSizes());
+            CachedBatches cache = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
             rows.forEach(cache::add);
             Batch all = new Batch(RowType.of(codecs.forValue(rows.get(0))));
             for (CachedBatch cached : cache.finish()) {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.FormInference;
 import io.evenkeel.internal.codegen.RecordLoops;
@@ -29,6 +30,7 @@ public final class CachedBatches {
     private static final int SAMPLE_ROWS = 64;
 
     private final ObjectSizes sizes;
+    private final CodecRegistry codecs;
     private final List<CachedBatch> batches = new ArrayList<>();
     private final List<@Nullable Object> sample = new ArrayList<>();
     private RowSizes sampleSizes;
@@ -56,7 +58,8 @@ public final class CachedBatches {
     /**
      * @param sizes measures the values that are stored as objects
      */
-    public CachedBatches(ObjectSizes sizes) {
+    public CachedBatches(ObjectSizes sizes, CodecRegistry codecs) {
+        this.codecs = codecs;
         this.sizes = sizes;
         this.sampleSizes = new RowSizes(sizes);
     }
@@ -147,7 +150,9 @@ public final class CachedBatches {
         withDictionaries = new ArrayList<>();
         for (int column = 0; column < types.length; column++) {
             if (types[column] != null) {
-                writers[column] = new VectorWriter(types[column], VectorWriter.Usage.CACHE, sizes);
+                writers[column] = next.form().equals(OPAQUE)
+                        ? new VectorWriter(types[column], VectorWriter.Usage.CACHE, sizes)
+                        : VectorWriter.forCache(types[column], sizes, codecs);
                 if (!types[column].isPrimitive()) {
                     withDictionaries.add(writers[column]);
                 }

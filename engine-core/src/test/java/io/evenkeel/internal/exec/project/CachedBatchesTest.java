@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.exec.operator.RowCount;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import jdk.net.UnixDomainPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -114,13 +118,13 @@ class CachedBatchesTest {
     @Test
     void filteredBatchesAreCopiedInColumns() throws Exception {
         SplittableRandom random = new SplittableRandom(11);
-        CachedBatches source = new CachedBatches(new ObjectSizes());
+        CachedBatches source = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         List<Mixed> rows = new ArrayList<>();
         for (int i = 0; i < 4 * Batch.MAX_ROWS; i++) {
             rows.add(mixed(random, 50_000));
             source.add(rows.get(i));
         }
-        CachedBatches target = new CachedBatches(new ObjectSizes());
+        CachedBatches target = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         SerializablePredicate<Mixed> most = row -> row.number() % 3 != 0;
         ColumnSink sink = new StepSink.Filtering(most, new ColumnSink() {
             @Override
@@ -163,7 +167,7 @@ class CachedBatchesTest {
 
     @Test
     void numbersAndRecordsInPairsTakeNoObjects() {
-        CachedBatches batches = new CachedBatches(new ObjectSizes());
+        CachedBatches batches = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         int rows = 100_000;
         for (int i = 0; i < rows; i++) {
             batches.add(Pair.of(Pair.of((long) i, "word " + i % 10), i % 3 == 0 ? null : (Object) (double) i));
@@ -172,6 +176,32 @@ class CachedBatchesTest {
         assertThat(batches.bytes())
                 .as("two bytes for the long, eight for the double, one for the id and one for the null flag")
                 .isBetween(12L * rows, 13L * rows);
+    }
+
+    @Test
+    void listsOfIntegersTakeNoObjectsAndKeepTheirClasses() throws Exception {
+        CachedBatches batches = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
+        List<@Nullable Object> rows = new ArrayList<>();
+        for (long i = 0; i < 10_000; i++) {
+            List<Long> edges = LongStream.range(i, i + i % 21).boxed().toList();
+            rows.add(Pair.of(i, i % 3 == 0 ? edges : i % 3 == 1 ? List.copyOf(edges) : new ArrayList<>(edges)));
+        }
+        rows.add(5_000, Pair.of(0L, Arrays.asList(1, null)));
+        rows.add(5_000, Pair.of(0L, List.of(1, 1L)));
+        rows.add(5_000, Pair.of(0L, List.of(1, "1")));
+        rows.forEach(batches::add);
+        batches.finish();
+        assertThat(batches.bytes()).as("boxed, ten longs take 280 bytes").isLessThan(100L * rows.size());
+        List<@Nullable Object> read = read(rows, new SplittableRandom(1));
+        assertThat(read).isEqualTo(rows);
+        assertThat(valueClasses(read)).isEqualTo(valueClasses(rows));
+    }
+
+    private static List<Class<?>> valueClasses(List<@Nullable Object> pairs) {
+        return pairs.stream()
+                .<Class<?>>map(pair ->
+                        ((Pair<?, ?>) Objects.requireNonNull(pair)).value().getClass())
+                .toList();
     }
 
     private static Mixed mixed(SplittableRandom random, int words) {
@@ -198,7 +228,7 @@ class CachedBatchesTest {
 
     /** By place, or pushed and interrupted at random. */
     private static List<@Nullable Object> read(List<@Nullable Object> rows, SplittableRandom random) throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         rows.forEach(builder::add);
         List<@Nullable Object> read = new ArrayList<>();
         CachedBatch.Reader reader = new CachedBatch.Reader();
@@ -238,8 +268,8 @@ class CachedBatchesTest {
 
     @Test
     void valuesThatComeAgainAreKeptOnce() {
-        CachedBatches few = new CachedBatches(new ObjectSizes());
-        CachedBatches many = new CachedBatches(new ObjectSizes());
+        CachedBatches few = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
+        CachedBatches many = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         int rows = 100_000;
         for (int i = 0; i < rows; i++) {
             few.add(new Word("a word that is rather long " + i % 100));
@@ -257,7 +287,7 @@ class CachedBatchesTest {
     record Numbered(int number, @Nullable String word) {}
 
     private static List<CachedBatch> numbered(int rows) {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (int i = 0; i < rows; i++) {
             builder.add(new Numbered(i, i % 1_000 == 7 ? null : "word no. " + i));
         }
@@ -267,7 +297,7 @@ class CachedBatchesTest {
     @Test
     void batchesAreCopiedFromAnyPositionAndDistinctStringsAreNotKeptAsObjects() throws Exception {
         int rows = 150_000;
-        CachedBatches copies = new CachedBatches(new ObjectSizes());
+        CachedBatches copies = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         List<Object> expected = new ArrayList<>();
         CachedBatch.Reader reader = new CachedBatch.Reader();
         ColumnSink sink = new ColumnSink() {

@@ -13,6 +13,7 @@ import io.evenkeel.internal.codegen.WorkPlan;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.record.Pair;
 import java.net.URI;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class ColumnWorkTest {
     }
 
     private static ColumnRows rows() throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (int i = 0; i < ROWS; i++) {
             builder.add(new Row(i, "w" + i % 10));
         }

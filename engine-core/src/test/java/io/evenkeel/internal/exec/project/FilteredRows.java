@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ final class FilteredRows implements ColumnSink {
     private int sourceColumns;
 
     static <T> FilteredRows of(List<T> input, SerializablePredicate<T> filter) throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (T row : input) {
             builder.add(row);
         }

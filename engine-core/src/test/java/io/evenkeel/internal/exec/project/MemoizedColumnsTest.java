@@ -68,7 +68,7 @@ final class MemoizedColumnsTest {
 
     /** Maps the rows that pass a filter, and returns how many were in batches whose results stayed in columns. */
     private static int check(List<Sale> sales, SerializableFunction<Sale, ?> function) throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (Sale sale : sales) {
             builder.add(sale);
         }
@@ -144,7 +144,7 @@ final class MemoizedColumnsTest {
     @Test
     void aKeyFunctionSharesItsStringsBetweenRows() throws Exception {
         List<Sale> sales = sales(6, id -> 20_000);
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (Sale sale : sales) {
             builder.add(sale);
         }

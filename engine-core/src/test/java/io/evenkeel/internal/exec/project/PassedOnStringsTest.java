@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -61,7 +62,7 @@ final class PassedOnStringsTest {
 
     /** Maps the rows that pass a filter, and returns how many were in batches whose results stayed in columns. */
     private static int check(List<Account> accounts, SerializableFunction<Account, ?> function) throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (Account account : accounts) {
             builder.add(account);
         }
@@ -121,7 +122,7 @@ final class PassedOnStringsTest {
 
     @Test
     void columnsAreComputedOnlyOnceForASinkThatDeclinesThem() throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (Account account : accounts(1)) {
             builder.add(account);
         }

@@ -7,6 +7,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.math.MathContext;
@@ -27,7 +28,7 @@ final class StepSinkTest {
     private final List<Object> calls = new ArrayList<>();
 
     private static ColumnRows rows() throws Exception {
-        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes(), TestBatches.CODECS);
         for (int id = 0; id < ROWS; id++) {
             builder.add(new Sale(id, "shop" + id));
         }
