@@ -38,6 +38,9 @@ public final class VectorWriter {
     /** Memory is not reused if it is more than this multiple of what the last batch needed. */
     private static final int MAX_SLACK = 3;
 
+    /** A list is decoded for each use of its row, of which a hub of a graph has as many in a join as it has elements. */
+    private static final int MAX_ENCODED_ELEMENTS = 64;
+
     /** The usage of the vectors. */
     public enum Usage {
         /** Read once, from a source in which values may repeat. */
@@ -61,6 +64,7 @@ public final class VectorWriter {
     /** The index of the shared dictionary; null if values are not looked up. */
     private @Nullable DistinctValues index;
 
+    private @Nullable List<?> lastList;
     private boolean isShared;
     private boolean expectsDistinct;
 
@@ -82,7 +86,7 @@ public final class VectorWriter {
     }
 
     /**
-     * Returns a writer for a cache. It also encodes lists of integers, such as the edges of a vertex: boxed, they take several times the
+     * Returns a writer for a cache. It also encodes short lists of integers, such as the edges of a vertex: boxed, they take several times the
      * memory, and the garbage collector visits each element.
      */
     public static VectorWriter forCache(Class<?> type, ObjectSizes sizes, CodecRegistry codecs) {
@@ -207,9 +211,12 @@ public final class VectorWriter {
         return dictionary.addObject(value);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a list that rows share is smaller as one object
     private boolean isEncodable(List<?> list) {
         boolean isPlain = (list.getClass() == ArrayList.class || ConstantClasses.isHolder(list.getClass()))
-                && hasRoom((long) Long.BYTES * list.size());
+                && list.size() <= MAX_ENCODED_ELEMENTS
+                && (list != lastList || list.isEmpty());
+        lastList = list;
         for (int i = 0; isPlain && i < list.size(); i++) {
             isPlain = list.get(i) instanceof Long || list.get(i) instanceof Integer;
         }

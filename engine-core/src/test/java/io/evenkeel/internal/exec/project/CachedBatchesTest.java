@@ -13,6 +13,7 @@ import io.evenkeel.testing.Seeds;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -197,11 +198,23 @@ class CachedBatchesTest {
         assertThat(valueClasses(read)).isEqualTo(valueClasses(rows));
     }
 
+    @Test
+    void longListsAndSharedOnesStayObjects() throws Exception {
+        List<Long> shared = List.of(1L, 2L, 3L);
+        List<Long> hub = LongStream.range(0, 1_000).boxed().toList();
+        List<@Nullable Object> rows = new ArrayList<>(Collections.nCopies(1_000, Pair.of(1, shared)));
+        rows.add(Pair.of(2, hub));
+        List<@Nullable Object> read = read(rows, new SplittableRandom(1));
+        assertThat(valueOf(read.get(999))).isSameAs(shared);
+        assertThat(valueOf(read.get(1_000))).isSameAs(hub);
+    }
+
+    private static Object valueOf(@Nullable Object pair) {
+        return ((Pair<?, ?>) Objects.requireNonNull(pair)).value();
+    }
+
     private static List<Class<?>> valueClasses(List<@Nullable Object> pairs) {
-        return pairs.stream()
-                .<Class<?>>map(pair ->
-                        ((Pair<?, ?>) Objects.requireNonNull(pair)).value().getClass())
-                .toList();
+        return pairs.stream().<Class<?>>map(pair -> valueOf(pair).getClass()).toList();
     }
 
     private static Mixed mixed(SplittableRandom random, int words) {
