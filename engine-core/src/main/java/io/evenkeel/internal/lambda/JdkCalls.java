@@ -60,6 +60,9 @@ final class JdkCalls {
     /** The classes whose static fields are all such constants. */
     static final Set<Class<?>> CONSTANT_HOLDERS = Set.of(IsoFields.class, StandardCharsets.class);
 
+    /** Begins the names of the classes of its enum constants. */
+    private static final String ISO_FIELDS = IsoFields.class.getName() + '$';
+
     /** Immutable classes beyond {@link ConstantClasses}, whose hash codes may differ between JVMs. */
     private static final Set<Class<?>> IMMUTABLE =
             Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class, WeekFields.class, StandardConstant.class);
@@ -118,6 +121,7 @@ final class JdkCalls {
                 || ConstantClasses.isValue(type)
                 || IMMUTABLE.contains(type)
                 || type == Locale.class
+                || type.getName().startsWith(ISO_FIELDS)
                 || ZoneId.class.isAssignableFrom(type) // only the JDK can extend it
                 || (type.isEnum()
                         && (ClassFiles.isJdk(type)
@@ -240,7 +244,7 @@ final class JdkCalls {
     }
 
     private static boolean hasStableHash(Class<?> type) {
-        return isImmutable(type) && !type.isEnum() && !IMMUTABLE.contains(type);
+        return isImmutable(type) && !Enum.class.isAssignableFrom(type) && !IMMUTABLE.contains(type);
     }
 
     static boolean isPure(Method method, List<Value> arguments) {

@@ -30,6 +30,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -226,6 +227,7 @@ final class VectorizedFunctionTest {
         assertVectorized(List.of(
                 sale -> Pair.of(YearMonth.from(sale.day()).toString(), net(sale)),
                 sale -> sale.day().plusMonths(1).getMonthValue() + sale.id(),
+                sale -> sale.day().get(IsoFields.QUARTER_OF_YEAR) + sale.id(),
                 sale -> sale.day().isLeapYear() ? sale.day().atStartOfDay() : null,
                 sale -> sale.code().concat("/").concat(sale.day().toString())));
     }
