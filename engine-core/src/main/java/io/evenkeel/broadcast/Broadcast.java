@@ -22,6 +22,7 @@ public final class Broadcast<T> implements Serializable {
     private final BroadcastId id;
     private final String createdAt;
 
+    @SuppressWarnings("UnusedVariable") // the analysis of functions reads it, as it does any captured final field
     private final BroadcastKind kind;
 
     /** The driver's state; null in tasks. */
@@ -71,11 +72,6 @@ public final class Broadcast<T> implements Serializable {
     /** Returns the id that is unique across sessions. */
     public BroadcastId identity() {
         return id;
-    }
-
-    /** Returns what the engine may assume about the value. */
-    public BroadcastKind kind() {
-        return kind;
     }
 
     /** Sets the reader that provides the executor's copy. The engine calls this in a task. */

@@ -5,7 +5,6 @@ import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.id.BroadcastKind;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Closure;
@@ -310,7 +309,7 @@ final class Calls {
     }
 
     private Value valueOf(Broadcast<?> broadcast) {
-        boolean isTable = broadcast.kind() == BroadcastKind.TABLE;
+        boolean isTable = ConstantLookups.holdsTable(broadcast);
         ExpressionBuilder expressions = findings.expressions();
         if (isTable && expressions != null) {
             return expressions.lookups.fetch(broadcast);

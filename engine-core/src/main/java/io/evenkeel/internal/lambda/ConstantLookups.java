@@ -3,6 +3,8 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.id.BroadcastKind;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -25,6 +27,17 @@ final class ConstantLookups {
     ConstantLookups(ExecutionPath path, ExpressionBuilder expressions) {
         this.path = path;
         this.expressions = expressions;
+    }
+
+    /** Returns whether the value of a broadcast variable is a table, without fetching it. That is no part of the public API. */
+    static boolean holdsTable(Broadcast<?> broadcast) {
+        try {
+            Field kind = Broadcast.class.getDeclaredField("kind");
+            kind.setAccessible(true);
+            return kind.get(broadcast) == BroadcastKind.TABLE;
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a broadcast variable has no kind", e);
+        }
     }
 
     /** Returns whether a value is such a constant. */

@@ -168,6 +168,7 @@ public final class LambdaAnalyzer {
     }
 
     /** @param context everything besides the function that the result depends on */
+    @SuppressWarnings("ReferenceEquality") // caches have no other equality
     private static <T> T cached(
             ClassScopedCache<T> cache,
             Object function,

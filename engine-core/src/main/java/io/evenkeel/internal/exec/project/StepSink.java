@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.StepFusion;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
@@ -97,8 +98,11 @@ public abstract sealed class StepSink implements ColumnSink {
                 && rows.form().beans().findAny().isPresent()
                 && !step.on(rows).isPure();
         Optional<RecordLoops> projected = function == null || rows == null ? Optional.empty() : rows.after(function);
+        // No generated loop can hold a function without a key, so its alternative is single rows.
+        boolean allowsStrings =
+                next.encodesStrings() || FunctionKey.of(step.code()).isEmpty();
         computing = function != null && projected.isEmpty() && !endsInSingleRows()
-                ? ComputedStep.of(columns, function, next.encodesStrings()).orElse(null)
+                ? ComputedStep.of(columns, function, allowsStrings).orElse(null)
                 : null;
         if (projected.isPresent()) {
             after = columns.steps();

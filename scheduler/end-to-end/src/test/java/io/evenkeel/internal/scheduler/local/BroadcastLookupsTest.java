@@ -37,6 +37,7 @@ class BroadcastLookupsTest {
     record Product(String category, long cents) {}
 
     /** Its lookups have an effect. */
+    @SuppressWarnings("serial") // never stored
     private static final class Counting extends HashMap<Integer, Integer> {
         private int calls;
 
