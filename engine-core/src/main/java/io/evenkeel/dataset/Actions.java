@@ -217,7 +217,10 @@ final class Actions {
         return (T) DetachedRows.detach(row);
     }
 
-    /** Returns the action that answers with the estimated heap size of a part of each row. It reads whole rows, so that its job prunes no shuffle that later ones share. */
+    /**
+     * Returns the action that answers with the estimated heap size of a part of each row. It reads whole rows, so that
+     * its job prunes no shuffle that later ones share.
+     */
     static PartitionAction<Object, Long> measure(SerializableFunction<Object, Object> part) {
         return (rows, context) -> {
             RowSizes sizes = new RowSizes(new ObjectSizes());

@@ -38,8 +38,8 @@ public record Analysis(
     }
 
     /**
-     * Returns whether that holds within one task. The value of a broadcast variable is constant there, but a later job cannot repeat the
-     * calls once the program has destroyed it.
+     * Returns whether that holds within one task. The value of a broadcast variable is constant there, but a later job
+     * cannot repeat the calls once the program has destroyed it.
      */
     public boolean isPureInTask() {
         return isPure() || READS_BROADCAST.equals(impurity);

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a broadcast variable. Confined to one thread. */
+/**
+ * Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a broadcast variable. Confined
+ * to one thread.
+ */
 final class ConstantLookups {
     /** Each task checks the classes of all values, and could not memoise many more. */
     private static final int MAX_BROADCAST_VALUES = 1 << 18;
@@ -29,7 +32,10 @@ final class ConstantLookups {
         this.expressions = expressions;
     }
 
-    /** Returns whether the value of a broadcast variable is a table, without fetching it. That is no part of the public API. */
+    /**
+     * Returns whether the value of a broadcast variable is a table, without fetching it. That is no part of the public
+     * API.
+     */
     static boolean holdsTable(Broadcast<?> broadcast) {
         try {
             Field kind = Broadcast.class.getDeclaredField("kind");
@@ -46,7 +52,10 @@ final class ConstantLookups {
                 && (ConstantClasses.isHolder(value.type()) || broadcasts.contains(value));
     }
 
-    /** Returns the table of a broadcast variable as a constant, or an unknown value if it is large. The trace must not outlive the task. */
+    /**
+     * Returns the table of a broadcast variable as a constant, or an unknown value if it is large. The trace must not
+     * outlive the task.
+     */
     Value fetch(Broadcast<?> broadcast) {
         Object table = broadcast.value();
         if ((table instanceof Map<?, ?> map ? map.size() : ((Collection<?>) table).size()) > MAX_BROADCAST_VALUES) {

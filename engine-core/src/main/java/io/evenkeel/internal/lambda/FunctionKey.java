@@ -58,7 +58,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         return of(function, new Walk(maxValues, true));
     }
 
-    /** Returns such a key, for generated code that is given each task's copy of the function instead of retaining one. */
+    /**
+     * Returns such a key, for generated code that is given each task's copy of the function instead of retaining one.
+     */
     public static Optional<FunctionKey> withSharedVariables(Object function) {
         return forAnalysis(function, MAX_VALUES);
     }

@@ -35,7 +35,9 @@ final class AggregateSizes {
                 && rows.determinism() != Determinism.INDETERMINATE;
     }
 
-    /** Returns the size of a file with such rows of an exchange, or with only their keys. Their functions must be pure. */
+    /**
+     * Returns the size of a file with such rows of an exchange, or with only their keys. Their functions must be pure.
+     */
     long fileBytes(ExchangeNode exchange, boolean hasValues, CallSite site) {
         PlanNode rows = exchange.input();
         PlanNode measured = hasValues ? rows : exchange;

@@ -116,7 +116,10 @@ final class BroadcastSmallSide extends OptionalRule {
      * @param needsPurity whether an impure function rules out a broadcast, after which each reader of the join would call it again
      */
     private record Limits(boolean isCounted, boolean needsPurity, List<Integer> buildSides) {
-        /** A join in place has taken its partition count from its small side, so the large side's own count may replace that. */
+        /**
+         * A join in place has taken its partition count from its small side, so the large side's own count may replace
+         * that.
+         */
         boolean allowsPartitions(int ofProbeSide, int ofJoin) {
             boolean isInPlace = buildSides.size() == 1;
             return !isCounted || ofProbeSide == ofJoin || (isInPlace && ofProbeSide > ofJoin);
@@ -222,7 +225,10 @@ final class BroadcastSmallSide extends OptionalRule {
         return Optional.empty();
     }
 
-    /** These sizes depend on the action, so only a pure join uses them. They are positive, since a limit of 0 turns broadcasts off. */
+    /**
+     * These sizes depend on the action, so only a pure join uses them. They are positive, since a limit of 0 turns
+     * broadcasts off.
+     */
     private long[] scannedBytes(ReduceNode join, List<PlanNode> exchanges, long[] files) {
         return isPure(join)
                 ? EITHER_SIDE.stream()

@@ -38,7 +38,9 @@ public final class VectorWriter {
     /** Memory is not reused if it is more than this multiple of what the last batch needed. */
     private static final int MAX_SLACK = 3;
 
-    /** A list is decoded for each use of its row, of which a hub of a graph has as many in a join as it has elements. */
+    /**
+     * A list is decoded for each use of its row, of which a hub of a graph has as many in a join as it has elements.
+     */
     private static final int MAX_ENCODED_ELEMENTS = 64;
 
     /** The usage of the vectors. */
@@ -86,8 +88,8 @@ public final class VectorWriter {
     }
 
     /**
-     * Returns a writer for a cache. It also encodes short lists of integers, such as the edges of a vertex: boxed, they take several times the
-     * memory, and the garbage collector visits each element.
+     * Returns a writer for a cache. It also encodes short lists of integers, such as the edges of a vertex: boxed, they
+     * take several times the memory, and the garbage collector visits each element.
      */
     public static VectorWriter forCache(Class<?> type, ObjectSizes sizes, CodecRegistry codecs) {
         return new VectorWriter(

@@ -32,7 +32,8 @@ final class ComputedFilter implements Prefilter.Marker {
     }
 
     /**
-     * Returns the marker for rows like these that uses a {@link VectorizedFunction}; empty if the filter reads only primitives, or may capture mutable state.
+     * Returns the marker for rows like these that uses a {@link VectorizedFunction}; empty if the filter reads only
+     * primitives, or may capture mutable state.
      *
      * @param earlier the column that is 0 where earlier filters have rejected a row, or -1
      */
@@ -47,7 +48,10 @@ final class ComputedFilter implements Prefilter.Marker {
                 earlier));
     }
 
-    /** Returns the marker that calls a filter which reads a broadcast variable, and so cannot be a pending step; empty for any other. */
+    /**
+     * Returns the marker that calls a filter which reads a broadcast variable, and so cannot be a pending step; empty
+     * for any other.
+     */
     static Optional<Prefilter.Marker> ofBroadcast(ColumnRows rows, SerializablePredicate<Object> filter, int earlier) {
         if (FunctionKey.of(filter).isPresent()) {
             return Optional.empty();

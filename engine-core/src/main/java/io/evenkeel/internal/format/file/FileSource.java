@@ -12,8 +12,8 @@ public interface FileSource<T> extends RowSource<T> {
     List<StoredFile> files();
 
     /**
-     * Estimates the size of files that hold only what a scan returns. Called at the driver. Without statistics, columns are assumed to be equally large,
-     * and to leave at least a quarter.
+     * Estimates the size of files that hold only what a scan returns. Called at the driver. Without statistics, columns
+     * are assumed to be equally large, and to leave at least a quarter.
      *
      * @param columns the names of the columns in the rows; empty if they cannot be pruned
      * @param pruned those that are not read

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Maps and filters that read broadcast variables keep their rows in columns. The oracle calls the same functions on the driver. */
+/**
+ * Maps and filters that read broadcast variables keep their rows in columns. The oracle calls the same functions on the
+ * driver.
+ */
 @SuppressWarnings("NullAway") // keys and values may be null
 class BroadcastLookupsTest {
     private static final int ROWS = 20_000;
