@@ -45,7 +45,7 @@ final class PackageTable {
         "hash: vector memory codec " + BASE,
         "spill: codec.compression vector storage memory codec config stats " + BASE,
         "codegen: lambda optimizer.rule hash vector codec memory config " + BASE,
-        "exec.project: codegen lambda hash vector codec memory " + BASE,
+        "exec.project: codegen lambda hash vector codec memory stats " + BASE,
         "format.scan: operator exec.project codegen lambda vector codec memory " + BASE,
         "cache: lambda exec.project codegen spill hash vector storage memory codec config stats " + BASE,
         "broadcast: " + BASE,
@@ -62,7 +62,7 @@ final class PackageTable {
         "shuffle.read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // within a stage
         "operator: codec stats " + BASE,
-        "exec.operator: operator lambda exec.project codegen codec config stats " + BASE,
+        "exec.operator: operator lambda exec.project codegen memory codec config stats " + BASE,
         "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
         "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
         "exec.window: codegen hash memory shuffle.sketch exec.group exec.exchange exec.aggregate exec.project lambda operator sort spill vector codec "

@@ -18,6 +18,9 @@ public final class TopHeap<K, T> {
     private final PriorityQueue<Entry<K, T>> best = new PriorityQueue<>((left, right) -> compare(right, left));
     private long added;
 
+    /** The entries before this position have given up their rows. */
+    private long released;
+
     /** Creates a heap for at most {@code count} rows. */
     public TopHeap(int count, Comparator<? super K> order) {
         this.count = count;
@@ -34,7 +37,7 @@ public final class TopHeap<K, T> {
         return best.size() == count;
     }
 
-    /** Returns whether a row with this key belongs in the heap. This only becomes stricter, so it is a dynamic filter. */
+    /** Returns whether a row with this key belongs in the heap. One that does not is beaten by enough earlier rows. */
     public boolean admits(K key) {
         return !isFull() || (count > 0 && order.compare(key, best.element().key()) < 0);
     }
@@ -55,6 +58,30 @@ public final class TopHeap<K, T> {
 
     /** Returns the rows in the order of their keys. */
     public List<T> sorted() {
-        return best.stream().sorted(this::compare).map(Entry::row).toList();
+        return best.stream()
+                .filter(entry -> entry.position() >= released)
+                .sorted(this::compare)
+                .map(Entry::row)
+                .toList();
+    }
+
+    int size() {
+        return best.size();
+    }
+
+    /** Returns an upper bound for the number of rows that it holds. */
+    int heldRows() {
+        return (int) Math.min(best.size(), added - released);
+    }
+
+    /** Removes the rows, and returns them sorted. If their keys stay, it admits the same keys as before. */
+    @SuppressWarnings("NullAway") // released rows are never read
+    List<T> release(boolean keepsKeys) {
+        List<T> rows = sorted();
+        List<Entry<K, T>> entries = keepsKeys ? List.copyOf(best) : List.of();
+        best.clear();
+        entries.forEach(entry -> best.add(new Entry<>(entry.key(), null, entry.position())));
+        released = added;
+        return rows;
     }
 }

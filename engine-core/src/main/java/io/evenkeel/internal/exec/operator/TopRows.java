@@ -7,25 +7,39 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.PairProjection;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the heap of a {@link TopOperator}. Of a batch it creates at most the keys, and the few rows that enter the heap (late
- * materialisation). Its bound lets a scan decode the other columns only for those rows. Confined to the task's thread.
+ * Fills the heap of a {@link TopOperator}. Of a batch it creates at most the keys, and the few rows that enter the heap
+ * (late materialisation). Its bound lets a scan decode the other columns only for those rows. It pauses the input when
+ * the rows are too large. Confined to the task's thread.
  */
 @SuppressWarnings("NullAway") // keys may be null
 final class TopRows implements ColumnSink {
+    private static final int MEASURED_ROWS = 1 << 12;
 
     private final TopHeap<Object, Pair<Object, Object>> best;
 
     private final DynamicFilter filter;
+    private final long maxBytes;
+
+    /** The sizes of the latest pairs and their keys, which stand for those in the heap. */
+    private RowSizes pairSizes = new RowSizes(new ObjectSizes());
+
+    private RowSizes keySizes = new RowSizes(new ObjectSizes());
+    private int measured;
+    private boolean isOverLimit;
     private @Nullable ColumnRows planned;
     private @Nullable PairProjection projection;
 
-    TopRows(TopHeap<Object, Pair<Object, Object>> best, Comparator<Object> order) {
+    TopRows(TopHeap<Object, Pair<Object, Object>> best, Comparator<Object> order, long maxBytes) {
+        this.maxBytes = maxBytes;
         this.best = best;
         this.filter = DynamicFilter.ofPairs(
                 best::admits, order instanceof KeyOrder fields ? new BoundFilter(fields, best::bound) : null);
@@ -36,7 +50,7 @@ final class TopRows implements ColumnSink {
         if (best.admits(DetachedRows.detach(((Pair<?, ?>) pair).key()))) {
             add(pair);
         }
-        return true;
+        return !isOverLimit;
     }
 
     @Override
@@ -55,7 +69,7 @@ final class TopRows implements ColumnSink {
                 offer(rows, columns, positions[i]);
             }
         });
-        return rows.size();
+        return isOverLimit ? ~rows.size() : rows.size();
     }
 
     @Override
@@ -78,5 +92,19 @@ final class TopRows implements ColumnSink {
     private void add(Object pair) {
         Pair<Object, Object> copy = ValueCopier.retained((Pair<Object, Object>) pair);
         best.add(copy.key(), copy);
+        if (measured++ == MEASURED_ROWS) {
+            pairSizes = new RowSizes(new ObjectSizes());
+            keySizes = new RowSizes(new ObjectSizes());
+            measured = 1;
+        }
+        pairSizes.add(copy);
+        keySizes.add(copy.key());
+        isOverLimit |= pairSizes.bytes() * best.heldRows() > maxBytes * measured;
+    }
+
+    /** Takes the rows out of the heap. Their keys go on rejecting later rows, unless they are too large themselves. */
+    List<Pair<Object, Object>> release() {
+        isOverLimit = false;
+        return best.release(keySizes.bytes() * best.size() <= maxBytes / 2 * measured);
     }
 }

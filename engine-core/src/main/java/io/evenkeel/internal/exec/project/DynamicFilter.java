@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on the rows of a sink that can only become stricter while they arrive, such as the bound of a top-n. A scan
+ * A condition on the rows of a sink that changes while they arrive, such as the bound of a top-n. A scan
  * may leave out a row whose key it does not admit. Confined to the task's thread.
  *
  * @param key the function of a row that is tested; a scan calls it only if it is pure
