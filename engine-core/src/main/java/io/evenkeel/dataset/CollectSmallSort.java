@@ -11,11 +11,8 @@ import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
-import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.ReduceNode;
-import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.record.Pair;
 import java.lang.ref.Reference;
@@ -60,14 +57,7 @@ final class CollectSmallSort {
     }
 
     private static Optional<ExchangeNode> unsampledExchange(PlanNode plan) {
-        return plan instanceof ReduceNode reduce
-                        && reduce.exchanges().get(0).partitioning() instanceof Partitioning.Range range
-                        && reduce.operator().equals(ReduceOperator.Sort.inOrder(range.order()))
-                        && range.partitions() > 1
-                        && range.bounds().get() == null
-                        && readsOnlyShuffles(reduce.exchanges().get(0).input())
-                ? Optional.of(reduce.exchanges().get(0))
-                : Optional.empty();
+        return Sorts.unsampledExchange(plan).filter(exchange -> readsOnlyShuffles(exchange.input()));
     }
 
     /** Later actions sort the rows again, and must not depend on a source that may have changed or gone by then. */

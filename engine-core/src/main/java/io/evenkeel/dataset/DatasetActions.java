@@ -200,7 +200,7 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
 
     final List<T> take(CallSite site, int rows) {
         requireNotNegative(site, rows);
-        SuccessiveJobs jobs = new SuccessiveJobs(session, node, site);
+        SuccessiveJobs jobs = new SuccessiveJobs(session, TakeTopRows.apply(session, node, site, rows), site);
         List<List<T>> taken = new ArrayList<>();
         long found = 0;
         int next = 0;

@@ -22,8 +22,8 @@ import java.util.Optional;
 /** Plans global sorts, limits, and the top-n that a limit makes of a sort. Stateless. */
 final class Sorts {
 
-    /** A top-n keeps its rows on the heap, so a larger limit reads a full sort, which can spill. */
-    private static final int MAX_TOP_ROWS = 10_000;
+    /** A larger limit reads a full sort, which is faster than a large heap and a single reducer. */
+    static final int MAX_TOP_ROWS = 10_000;
 
     private Sorts() {}
 
@@ -51,6 +51,17 @@ final class Sorts {
     @SuppressWarnings("unchecked") // the public API has checked the types
     static Comparator<Object> untyped(Comparator<?> order) {
         return (Comparator<Object>) order;
+    }
+
+    /** Returns the exchange of a global sort that no job has sampled yet; empty for any other plan. */
+    static Optional<ExchangeNode> unsampledExchange(PlanNode plan) {
+        return plan instanceof ReduceNode reduce
+                        && reduce.exchanges().get(0).partitioning() instanceof Partitioning.Range range
+                        && reduce.operator().equals(ReduceOperator.Sort.inOrder(range.order()))
+                        && range.partitions() > 1
+                        && range.bounds().get() == null
+                ? Optional.of(reduce.exchanges().get(0))
+                : Optional.empty();
     }
 
     /** Limits each partition, gathers the remaining rows in one, and limits that. */

@@ -9,6 +9,7 @@ public enum RuleName {
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
     FILL_LAST_WAVE("FillLastWave"),
     COLLECT_SMALL_SORT("CollectSmallSort"),
+    TAKE_TOP_ROWS("TakeTopRows"),
     COALESCE_SCANS("CoalesceScans"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
