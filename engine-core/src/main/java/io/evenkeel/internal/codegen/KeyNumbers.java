@@ -25,15 +25,19 @@ public final class KeyNumbers {
     private final List<Part> parts;
     private final int bits;
 
-    /** One column, and the bit field that holds its word. */
-    private record Part(int component, Class<?> type, int bits, int shift, Dictionary dictionary) {
+    /**
+     * One column, and the bit field that holds its word.
+     *
+     * @param base the first of the consecutive words that their low bits distinguish
+     */
+    private record Part(int component, Class<?> type, long base, int bits, int shift, Dictionary dictionary) {
 
         long mask() {
             return bits == Long.SIZE ? -1 : (1L << bits) - 1;
         }
 
         boolean fits(Vector column, int rows) {
-            return column.dictionary() == dictionary && bitsOf(column, type, rows) <= bits;
+            return column.dictionary() == dictionary && bitsOf(column, type, base, rows) <= bits;
         }
     }
 
@@ -47,13 +51,28 @@ public final class KeyNumbers {
      * bits if they fit.
      */
     public static Optional<KeyNumbers> of(BitSet components, RowForm form, Vector[] columns, int rows, int maxBits) {
-        return of(components, form, columns, rows, KeyNumbers::withRoom)
-                .filter(numbers -> numbers.bits <= maxBits)
-                .or(() -> of(components, form, columns, rows, bits -> bits).filter(numbers -> numbers.bits <= maxBits));
+        return within(components, form, columns, rows, maxBits, false);
     }
 
-    private static Optional<KeyNumbers> of(
-            BitSet components, RowForm form, Vector[] columns, int rows, IntUnaryOperator padded) {
+    /**
+     * Does the same with only the bits for the range of each column, as for the dates of one month. Later batches may
+     * exceed it.
+     */
+    public static Optional<KeyNumbers> ofRanges(
+            BitSet components, RowForm form, Vector[] columns, int rows, int maxBits) {
+        return within(components, form, columns, rows, maxBits, true);
+    }
+
+    private static Optional<KeyNumbers> within(
+            BitSet components, RowForm form, Vector[] columns, int rows, int maxBits, boolean usesRanges) {
+        return pack(components, form, columns, rows, KeyNumbers::withRoom, usesRanges)
+                .filter(numbers -> numbers.bits <= maxBits)
+                .or(() -> pack(components, form, columns, rows, bits -> bits, usesRanges)
+                        .filter(numbers -> numbers.bits <= maxBits));
+    }
+
+    private static Optional<KeyNumbers> pack(
+            BitSet components, RowForm form, Vector[] columns, int rows, IntUnaryOperator padded, boolean usesRanges) {
         Class<?>[] types = form.types();
         List<Part> parts = new ArrayList<>();
         int shift = 0;
@@ -65,8 +84,11 @@ public final class KeyNumbers {
                 return Optional.empty();
             }
             Class<?> type = types[component];
-            int bits = Math.min(widthOf(type), padded.applyAsInt(bitsOf(column, type, rows)));
-            parts.add(new Part(component, type, bits, shift, column.dictionary()));
+            long min = usesRanges && type.isPrimitive() ? min(column, rows) : 0;
+            int needed = bitsOf(column, type, min, rows);
+            int bits = Math.min(widthOf(type), padded.applyAsInt(needed));
+            long base = min != 0 && bits > needed ? min - (1L << needed) : min;
+            parts.add(new Part(component, type, base, bits, shift, column.dictionary()));
             shift += bits;
         }
         return Optional.of(new KeyNumbers(parts, shift));
@@ -78,17 +100,23 @@ public final class KeyNumbers {
     }
 
     /** Returns the number of low bits that distinguish the words of a column. */
-    private static int bitsOf(Vector column, Class<?> type, int rows) {
+    private static int bitsOf(Vector column, Class<?> type, long base, int rows) {
         long all = type.isPrimitive()
-                ? column.isConstant() ? column.get(0) : union(column.words(rows), rows)
+                ? column.isConstant() ? column.get(0) - base : union(column.words(rows), base, rows)
                 : column.dictionary().size();
         return Math.min(widthOf(type), Long.SIZE - Long.numberOfLeadingZeros(all));
     }
 
-    private static long union(long[] words, int rows) {
+    private static long min(Vector column, int rows) {
+        return column.isConstant()
+                ? column.get(0)
+                : Arrays.stream(column.words(rows), 0, rows).min().orElse(0);
+    }
+
+    private static long union(long[] words, long base, int rows) {
         long all = 0;
         for (int row = 0; row < rows; row++) {
-            all |= words[row];
+            all |= words[row] - base;
         }
         return all;
     }

@@ -27,6 +27,9 @@ final class MemoizedColumns implements ColumnFunction {
     /** It stops when the calls exceed this number by a quarter of the rows. */
     private static final int FREE_CALLS = 1 << 12;
 
+    /** Clearing so many slots of the table costs about as much as a call. */
+    private static final int SLOTS_PER_CALL = 1 << 9;
+
     /** The results are forgotten when they reach one of these limits. */
     private static final int MAX_RESULTS = (1 << 16) - Batch.MAX_ROWS;
 
@@ -141,6 +144,10 @@ final class MemoizedColumns implements ColumnFunction {
             return true;
         }
         Optional<KeyNumbers> others = KeyNumbers.of(used, form, columns, end, MAX_BITS);
+        if (others.isEmpty()) {
+            others = KeyNumbers.ofRanges(used, form, columns, end, MAX_BITS);
+            calls += table.length / SLOTS_PER_CALL; // in case each batch has other ranges
+        }
         if (others.isPresent()) {
             numbers = others.get();
             table = new int[1 << numbers.bits()];
