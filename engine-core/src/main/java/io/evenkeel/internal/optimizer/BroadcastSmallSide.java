@@ -99,7 +99,7 @@ final class BroadcastSmallSide extends OptionalRule {
                     : replace(
                             node,
                             inputs,
-                            new Limits(counted.contains(node), aggregated.contains(node), EITHER_SIDE),
+                            new Limits(counted.contains(node), aggregated.contains(node), false, EITHER_SIDE),
                             request);
             if (replaced.isPresent()) {
                 replacedJoins.add(node);
@@ -115,13 +115,13 @@ final class BroadcastSmallSide extends OptionalRule {
      * @param isCounted whether the result must have as many partitions as the shuffle join
      * @param needsPurity whether an impure function rules out a broadcast, after which each reader of the join would call it again
      */
-    private record Limits(boolean isCounted, boolean needsPurity, List<Integer> buildSides) {
+    private record Limits(boolean isCounted, boolean needsPurity, boolean isInPlace, List<Integer> buildSides) {
         /**
          * A join in place has taken its partition count from its small side, so the large side's own count may replace
          * that.
          */
         boolean allowsPartitions(int ofProbeSide, int ofJoin) {
-            boolean isInPlace = buildSides.size() == 1;
+
             return !isCounted || ofProbeSide == ofJoin || (isInPlace && ofProbeSide > ofJoin);
         }
     }
@@ -140,7 +140,7 @@ final class BroadcastSmallSide extends OptionalRule {
         }
         ReduceNode shuffleJoin = inPlace.shuffleJoin(join, inputs);
         return broadcast(
-                shuffleJoin, shuffleJoin.inputs(), new Limits(limits.isCounted(), true, List.of(side)), request);
+                shuffleJoin, shuffleJoin.inputs(), new Limits(limits.isCounted(), true, true, List.of(side)), request);
     }
 
     /** Returns whether an exchange is in the stage of a scan. In a later one, the size of the files says little about its rows. */
@@ -210,9 +210,9 @@ final class BroadcastSmallSide extends OptionalRule {
         }
         // A large side may be small after pruning, its filters or its aggregation.
         // It is sampled only if that could change the decision.
+        List<long[]> estimated = isPure(join) ? List.of(files, scannedBytes(exchanges, files)) : List.of(files);
         for (boolean samples : List.of(false, true)) {
-            for (boolean prunes : List.of(false, true)) {
-                long[] sizes = prunes ? scannedBytes(join, exchanges, files) : files;
+            for (long[] sizes : estimated) {
                 for (int side : sides) {
                     long[] bytes = sizes.clone();
                     bytes[side] = samples ? sampledBytes(join, exchanges, side, sizes[side]) : sizes[side];
@@ -229,13 +229,11 @@ final class BroadcastSmallSide extends OptionalRule {
      * These sizes depend on the action, so only a pure join uses them. They are positive, since a limit of 0 turns
      * broadcasts off.
      */
-    private long[] scannedBytes(ReduceNode join, List<PlanNode> exchanges, long[] files) {
-        return isPure(join)
-                ? EITHER_SIDE.stream()
-                        .mapToLong(side -> Math.max(
-                                1, ScanColumns.bytes(exchanges.get(side)).orElse(files[side])))
-                        .toArray()
-                : files;
+    private static long[] scannedBytes(List<PlanNode> exchanges, long[] files) {
+        return EITHER_SIDE.stream()
+                .mapToLong(side ->
+                        Math.max(1, ScanColumns.bytes(exchanges.get(side)).orElse(files[side])))
+                .toArray();
     }
 
     private long sampledBytes(ReduceNode join, List<PlanNode> exchanges, int side, long bytes) {
