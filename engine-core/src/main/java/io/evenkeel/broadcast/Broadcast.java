@@ -3,8 +3,9 @@ package io.evenkeel.broadcast;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.id.BroadcastId;
-import io.evenkeel.internal.id.BroadcastKind;
 import java.io.Serializable;
+import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class Broadcast<T> implements Serializable {
     private final String createdAt;
 
     @SuppressWarnings("UnusedVariable") // the analysis of functions reads it, as it does any captured final field
-    private final BroadcastKind kind;
+    private final Class<?> valueClass;
 
     /** The driver's state; null in tasks. */
     private final transient @Nullable DriverSide<T> driver;
@@ -60,7 +61,11 @@ public final class Broadcast<T> implements Serializable {
     public Broadcast(BroadcastId id, String createdAt, T value, Control control) {
         this.id = id;
         this.createdAt = createdAt;
-        this.kind = BroadcastKind.of(value);
+        // Only the JDK's collections matter, and not every other class can be found by its name.
+        this.valueClass = (value instanceof Map<?, ?> || value instanceof Collection<?>)
+                        && value.getClass().getClassLoader() == null
+                ? value.getClass()
+                : Object.class;
         this.driver = new DriverSide<>(value, control, new AtomicReference<>());
     }
 

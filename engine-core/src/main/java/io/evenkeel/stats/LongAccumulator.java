@@ -10,6 +10,10 @@ public final class LongAccumulator extends Accumulator {
 
     private transient OwnedSum sum = new OwnedSum(Long::sum);
 
+    /** Whether this is the copy for a stage whose functions only add to it. */
+    @SuppressWarnings("UnusedVariable") // the analysis of functions sets and reads it
+    private boolean isWriteOnly;
+
     /**
      * Creates an accumulator that starts at zero.
      *
@@ -32,6 +36,11 @@ public final class LongAccumulator extends Accumulator {
     /** Returns the sum: on the driver that of all accepted attempts, and in a task that of this attempt so far. */
     public long value() {
         return sum.get();
+    }
+
+    @SuppressWarnings("UnusedMethod") // the engine calls it to defer additions
+    private long addedByThread() {
+        return sum.getOwn();
     }
 
     @Override

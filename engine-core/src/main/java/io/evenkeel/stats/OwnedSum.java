@@ -56,4 +56,13 @@ final class OwnedSum {
     long get() {
         return plus.applyAsLong((long) OWN.getAcquire(this), others.get());
     }
+
+    /** Returns the sum of the current thread's additions, and fails if another one is the owner. */
+    long getOwn() {
+        add(0);
+        if (owner != Thread.currentThread()) {
+            throw new IllegalStateException("another thread owns the sum");
+        }
+        return own;
+    }
 }

@@ -17,6 +17,12 @@ import java.time.Period;
 import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +65,14 @@ public final class ConstantClasses {
             Map.of().getClass(),
             Map.of(0, 0).getClass());
 
+    private static final Set<Class<?>> PLAIN_TABLES = Set.of(
+            HashMap.class,
+            LinkedHashMap.class,
+            HashSet.class,
+            LinkedHashSet.class,
+            ArrayList.class,
+            Arrays.asList().getClass());
+
     private ConstantClasses() {}
 
     /** Returns whether instances of the class are deeply immutable. */
@@ -73,7 +87,12 @@ public final class ConstantClasses {
 
     /** Returns whether instances of the class always hold the same objects, which may themselves be mutable. */
     public static boolean isHolder(Class<?> type) {
-        return HOLDERS.contains(type);
+        return HOLDERS.contains(type) || LookupTable.class.isAssignableFrom(type);
+    }
+
+    /** Returns whether it is a mutable map, set or list whose lookups call only methods of their argument. */
+    public static boolean isPlainTable(Class<?> type) {
+        return PLAIN_TABLES.contains(type);
     }
 
     /** Returns whether a holder comes from {@code Stream.toList}, whose class {@code List.of} uses too but without nulls. */

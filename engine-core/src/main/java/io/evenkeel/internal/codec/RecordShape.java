@@ -99,6 +99,11 @@ public record RecordShape(
         return BeanShapes.IS_PLAIN.get(type);
     }
 
+    /** Reads a field of a record without calling its accessor. */
+    public static @Nullable Object componentOf(Object record, int index) {
+        return of(record.getClass()).components().get(index).valueOf(record);
+    }
+
     /** Returns the fields of the components, in their order. */
     public List<Field> fields() {
         return components.stream().map(Component::field).toList();

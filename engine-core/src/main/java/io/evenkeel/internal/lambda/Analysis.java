@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param rowType the class to which it casts its input; {@code Object} if it does not
  * @param result what it returns; parts of the input in it are read only as far as the caller reads them
  * @param impurity why the function is not proven deterministic and free of side effects; null if it is
+ * @param isPureInTask whether it is pure but for reading broadcast variables. Their values are constant within a task,
+ *     but a later job cannot repeat the calls once the program has destroyed one.
  * @param mayThrow whether a call may end in an exception
  * @param branches whether the code that was followed has more than one path
  */
@@ -18,31 +20,21 @@ public record Analysis(
         Class<?> rowType,
         Value result,
         @Nullable String impurity,
+        boolean isPureInTask,
         boolean mayThrow,
         boolean branches) {
 
     /** Larger read sets become "everything", since they can double with each operator of a plan. */
     private static final int MAX_READ_SIZE = 1_000;
 
-    /** The impurity of a function that has no other. */
-    static final String READS_BROADCAST = "reads a broadcast variable";
-
     /** Returns the analysis of a function about which nothing is proven. */
     static Analysis opaque(String reason) {
-        return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, true, true);
+        return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, false, true, true);
     }
 
     /** Returns whether calls may be memoised, reordered or repeated. */
     public boolean isPure() {
         return impurity == null;
-    }
-
-    /**
-     * Returns whether that holds within one task. The value of a broadcast variable is constant there, but a later job
-     * cannot repeat the calls once the program has destroyed it.
-     */
-    public boolean isPureInTask() {
-        return isPure() || READS_BROADCAST.equals(impurity);
     }
 
     /** Returns whether a call whose result is unused or known may be skipped. */

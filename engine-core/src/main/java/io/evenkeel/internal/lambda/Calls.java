@@ -45,6 +45,7 @@ final class Calls {
     final ValueOperations values;
     final LocalObjects objects = new LocalObjects();
     private final JdkCalls jdk;
+    private final AccumulatorCalls accumulators = new AccumulatorCalls();
 
     /** Null if the analysis does not ask what is read. */
     private final @Nullable ContainerCalls containers;
@@ -160,9 +161,10 @@ final class Calls {
     }
 
     private @Nullable Value modelled(Method method, List<Value> arguments) {
-        Value traversed = traversal == null ? null : traversal.call(this, method, arguments);
-        if (traversed != null) {
-            return traversed;
+        Value known = ComparatorCalls.call(method, arguments, values);
+        known = known != null || traversal == null ? known : traversal.call(this, method, arguments);
+        if (known != null) {
+            return known;
         }
         return containers == null ? findings.modelled(method, arguments) : containers.call(method, arguments);
     }
@@ -202,7 +204,8 @@ final class Calls {
      * but reaches the captured values only through its body.
      */
     private Value closure(LambdaTarget target, Class<?> type, String method, List<Value> operands) {
-        if (traversal == null && (findings.path != null || !operands.stream().allMatch(Calls::isShareable))) {
+        boolean isTraced = findings.expressions() != null; // a trace ends before any unknown code
+        if (!isTraced && (findings.path != null || !operands.stream().allMatch(Calls::isShareable))) {
             findings.unknown("creates a lambda", List.of(), type);
         }
         List<Value> captured = new ArrayList<>();
@@ -210,7 +213,7 @@ final class Calls {
             Class<?> declared = target.operand(captured.size());
             captured.add(declared.isPrimitive() ? values.convert(operand, declared) : operand);
         }
-        if (traversal == null
+        if (!isTraced
                 && captured.stream()
                         .anyMatch(value -> !value.reads(PartsRead.ALL).equals(PartsRead.NOTHING))) {
             List<Value> unknown = target.instantiated().parameterList().stream()
@@ -280,14 +283,15 @@ final class Calls {
     }
 
     private Value direct(Method target, List<Value> arguments) {
-        Value modelled = modelled(target, arguments);
+        Value modelled = accumulators.call(this, target, arguments);
+        modelled = modelled != null ? modelled : modelled(target, arguments);
         modelled = modelled != null ? modelled : jdk.ofEnum(target, arguments);
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {
             Value ofOptional = findings.path == null
                     ? OptionalCalls.call(this, target, arguments)
-                    : OptionalCalls.onPath(findings.path, target, arguments);
+                    : OptionalCalls.onPath(this, findings.path, target, arguments);
             return ofOptional != null ? ofOptional : jdk.call(target, arguments);
         } else if (target.getDeclaringClass() == Broadcast.class
                 && target.getName().equals("value")

@@ -57,7 +57,7 @@ final class ComparisonCalls {
     private static final Set<Class<?>> IN_LIST_TYPES = Set.of(String.class, Integer.class, Long.class);
 
     /** Each constant costs a pass over the column, and a path of the analysis. */
-    private static final int MAX_IN_LIST = 10;
+    static final int MAX_IN_LIST = 10;
 
     private final ExecutionPath path;
 
@@ -162,9 +162,10 @@ final class ComparisonCalls {
                 || !IN_LIST_TYPES.contains(type)
                 || Primitives.box(part.valueType()) != type
                 || constants.size() > MAX_IN_LIST
-                || !constants.stream().allMatch(type::isInstance)
-                || path.findings.isNullable(operand)) {
+                || !constants.stream().allMatch(type::isInstance)) {
             return null;
+        } else if (path.findings.isNullable(operand)) {
+            return ConstantLookups.lacksNull(constants) ? truth(false) : null;
         }
         for (Object constant : constants) {
             boolean isEqual = constant instanceof Number number

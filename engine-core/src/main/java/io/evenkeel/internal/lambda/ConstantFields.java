@@ -7,18 +7,17 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
 
 /** Proves from bytecode that the content of a static final field never changes. Thread-safe. */
 final class ConstantFields {
@@ -29,6 +28,9 @@ final class ConstantFields {
             return new ConcurrentHashMap<>();
         }
     };
+
+    private static final Set<String> FILLING =
+            Stream.concat(JdkCalls.LOOKUPS.stream(), Stream.of("put", "add")).collect(Collectors.toUnmodifiableSet());
 
     private ConstantFields() {}
 
@@ -52,21 +54,27 @@ final class ConstantFields {
                                 field, key -> isAssignedAfter(key, ConstantFields::leavesNewArray) && isOnlyRead(key));
     }
 
-    /** Returns whether the field is a private new {@code HashMap} or {@code HashSet}, which only its static initialiser fills. */
-    static boolean isReadOnlyHashTable(Field field) {
+    /** Returns whether the field is a private new hash table or list, which only its static initialiser fills. */
+    static boolean isReadOnlyTable(Field field) {
         return !field.getType().isArray()
                 && Modifier.isPrivate(field.getModifiers())
                 && READ_ONLY
                         .get(field.getDeclaringClass())
                         .computeIfAbsent(
-                                field,
-                                key -> isAssignedAfter(key, ConstantFields::leavesNewHashTable) && isOnlyRead(key));
+                                field, key -> isAssignedAfter(key, ConstantFields::leavesNewTable) && isOnlyRead(key));
     }
 
-    private static boolean leavesNewHashTable(AbstractInsnNode last) {
-        return last instanceof MethodInsnNode call
-                && call.name.equals("<init>")
-                && (call.owner.equals("java/util/HashMap") || call.owner.equals("java/util/HashSet"));
+    private static boolean leavesNewTable(AbstractInsnNode last) {
+        if (!(last instanceof MethodInsnNode call)) {
+            return false;
+        }
+        return switch (call.owner) {
+            case "java/util/HashMap", "java/util/HashSet", "java/util/LinkedHashSet", "java/util/ArrayList" ->
+                call.name.equals("<init>");
+            case "java/util/Arrays" -> call.name.equals("asList") && leavesNewArray(call.getPrevious());
+            case "java/util/Collections" -> call.name.startsWith("unmodifiable") && leavesNewTable(call.getPrevious());
+            default -> false;
+        };
     }
 
     /** An array literal ends with the store of its last element. */
@@ -81,11 +89,16 @@ final class ConstantFields {
 
     /** A jump target between the two instructions is a node of its own, so no other value can reach the assignment. */
     private static boolean isAssignedAfter(Field field, Predicate<AbstractInsnNode> isAccepted) {
-        List<AbstractInsnNode> stores = ClassFiles.code(field.getDeclaringClass(), "<clinit>", "()V").stream()
+        List<AbstractInsnNode> stores = stores(field);
+        return !stores.isEmpty() && stores.stream().allMatch(store -> isAccepted.test(store.getPrevious()));
+    }
+
+    /** Returns the assignments to a field in the static initialiser. */
+    static List<AbstractInsnNode> stores(Field field) {
+        return ClassFiles.code(field.getDeclaringClass(), "<clinit>", "()V").stream()
                 .flatMap(code -> Arrays.stream(code.instructions.toArray()))
                 .filter(next -> accesses(next, Opcodes.PUTSTATIC, field))
                 .toList();
-        return !stores.isEmpty() && stores.stream().allMatch(store -> isAccepted.test(store.getPrevious()));
     }
 
     private static boolean accesses(AbstractInsnNode next, int opcode, Field field) {
@@ -105,80 +118,17 @@ final class ConstantFields {
             for (MethodNode method : methods) {
                 if (Arrays.stream(method.instructions.toArray())
                         .anyMatch(next -> accesses(next, Opcodes.GETSTATIC, field))) {
-                    try {
-                        boolean mayFill = member == field.getDeclaringClass() && method.name.equals("<clinit>");
-                        new Analyzer<>(new ReadsOnly(field, mayFill)).analyze(Type.getInternalName(member), method);
-                    } catch (AnalyzerException e) {
+                    boolean mayFill = member == field.getDeclaringClass() && method.name.equals("<clinit>");
+                    if (!ObjectUses.onlyCalls(
+                            member,
+                            method,
+                            next -> accesses(next, Opcodes.GETSTATIC, field),
+                            mayFill ? FILLING : JdkCalls.LOOKUPS)) {
                         return false;
                     }
                 }
             }
         }
         return true;
-    }
-
-    /** Fails on any use of the field's table but loading its length or an element, or adding one if {@code mayFill}. */
-    private static final class ReadsOnly extends BasicInterpreter {
-
-        private static final BasicValue TABLE = new BasicValue(Type.getType(ReadsOnly.class));
-
-        private final Field field;
-        private final boolean mayFill;
-
-        ReadsOnly(Field field, boolean mayFill) {
-            super(Opcodes.ASM9);
-            this.mayFill = mayFill;
-            this.field = field;
-        }
-
-        private static void reject(AbstractInsnNode next, List<? extends BasicValue> operands)
-                throws AnalyzerException {
-            if (operands.contains(TABLE)) {
-                throw new AnalyzerException(next, "the table escapes");
-            }
-        }
-
-        @Override
-        public BasicValue newOperation(AbstractInsnNode next) throws AnalyzerException {
-            return accesses(next, Opcodes.GETSTATIC, field) ? TABLE : super.newOperation(next);
-        }
-
-        @Override
-        public BasicValue unaryOperation(AbstractInsnNode next, BasicValue value) throws AnalyzerException {
-            reject(next, next.getOpcode() == Opcodes.ARRAYLENGTH ? List.of() : List.of(value));
-            return super.unaryOperation(next, value);
-        }
-
-        @Override
-        public BasicValue binaryOperation(AbstractInsnNode next, BasicValue left, BasicValue right)
-                throws AnalyzerException {
-            boolean isLoad = next.getOpcode() >= Opcodes.IALOAD && next.getOpcode() <= Opcodes.SALOAD;
-            reject(next, isLoad ? List.of() : List.of(left, right));
-            return super.binaryOperation(next, left, right);
-        }
-
-        @Override
-        public BasicValue ternaryOperation(
-                AbstractInsnNode next, BasicValue array, BasicValue index, BasicValue element)
-                throws AnalyzerException {
-            reject(next, List.of(array, element));
-            return super.ternaryOperation(next, array, index, element);
-        }
-
-        @Override
-        public BasicValue naryOperation(AbstractInsnNode next, List<? extends BasicValue> operands)
-                throws AnalyzerException {
-            boolean isAllowed = next instanceof MethodInsnNode call
-                    && call.getOpcode() != Opcodes.INVOKESTATIC
-                    && (JdkCalls.LOOKUPS.contains(call.name)
-                            || (mayFill && (call.name.equals("put") || call.name.equals("add"))));
-            reject(next, operands.subList(isAllowed ? 1 : 0, operands.size()));
-            return super.naryOperation(next, operands);
-        }
-
-        @Override
-        public BasicValue merge(BasicValue one, BasicValue other) {
-            return one.equals(TABLE) || other.equals(TABLE) ? TABLE : super.merge(one, other);
-        }
     }
 }

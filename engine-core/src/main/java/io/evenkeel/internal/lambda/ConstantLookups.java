@@ -3,7 +3,8 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
-import io.evenkeel.internal.id.BroadcastKind;
+import io.evenkeel.internal.codec.LookupTable;
+import io.evenkeel.internal.codec.RecordShape;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,14 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a broadcast variable. Confined
+ * Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a table that is only read.
+ * Confined
  * to one thread.
  */
 final class ConstantLookups {
     /** Each task checks the classes of all values, and could not memoise many more. */
-    private static final int MAX_BROADCAST_VALUES = 1 << 18;
+    private static final int MAX_VALUES = 1 << 18;
 
-    private final Set<Value> broadcasts = new HashSet<>();
+    /** Each component of a record has a memo of its own, which a short task would not get to use. */
+    private static final int MAX_RECORDS = 1 << 12;
+
+    private final Set<Value> readOnly = new HashSet<>();
     private final ExecutionPath path;
     private final ExpressionBuilder expressions;
 
@@ -38,40 +43,53 @@ final class ConstantLookups {
      */
     static boolean holdsTable(Broadcast<?> broadcast) {
         try {
-            Field kind = Broadcast.class.getDeclaredField("kind");
-            kind.setAccessible(true);
-            return kind.get(broadcast) == BroadcastKind.TABLE;
+            Field field = Broadcast.class.getDeclaredField("valueClass");
+            field.setAccessible(true);
+            Class<?> type = (Class<?>) field.get(broadcast);
+            return ConstantClasses.isHolder(type) || ConstantClasses.isPlainTable(type);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("a broadcast variable has no kind", e);
+            throw new LinkageError("a broadcast variable lacks the class of its value", e);
         }
     }
 
     /** Returns whether a value is such a constant. */
     boolean isTable(Value value) {
-        return value instanceof Value.Captured
-                && (ConstantClasses.isHolder(value.type()) || broadcasts.contains(value));
+        return value instanceof Value.Captured && (ConstantClasses.isHolder(value.type()) || readOnly.contains(value));
     }
 
-    /**
-     * Returns the table of a broadcast variable as a constant, or an unknown value if it is large. The trace must not
-     * outlive the task.
-     */
+    /** Declares that nothing changes a table of the JDK. */
+    void add(Value table) {
+        readOnly.add(table);
+    }
+
+    /** Returns the table of a broadcast variable as a constant. The trace must not outlive the task. */
     Value fetch(Broadcast<?> broadcast) {
-        Object table = broadcast.value();
-        if ((table instanceof Map<?, ?> map ? map.size() : ((Collection<?>) table).size()) > MAX_BROADCAST_VALUES) {
-            return path.findings.unknown("reads a large table", List.of(), Object.class);
-        }
-        Value constant = new Value.Captured(table);
-        broadcasts.add(constant);
+        Value constant = new Value.Captured(broadcast.value());
+        add(constant);
         return constant;
+    }
+
+    /** Returns whether a lookup of null finds nothing, and does not fail as it does in {@code Set.of}. */
+    static boolean lacksNull(Object table) {
+        return (table instanceof LookupTable || ConstantClasses.isPlainTable(table.getClass()))
+                && !LookupTable.keysOf(table).contains(null);
     }
 
     /** Interprets a call whose first argument {@link #isTable}; returns null if it is no lookup of immutable values. */
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Object table = ((Value.Captured) arguments.get(0)).object();
-        if (Modifier.isStatic(method.getModifiers()) || !ClassFiles.isJdk(method.getDeclaringClass())) {
+        if (Modifier.isStatic(method.getModifiers())
+                || !ClassFiles.isJdk(method.getDeclaringClass())
+                || LookupTable.keysOf(table).size() > MAX_VALUES) {
             return null;
+        } else if (lacksNull(table) && path.shapeOf(arguments.get(1)) != null && path.isNull(arguments.get(1))) {
+            return switch (method.getName()) {
+                case "contains", "containsKey" -> ComparisonCalls.truth(false);
+                case "get" -> Value.Special.NULL;
+                case "getOrDefault" -> arguments.get(2);
+                default -> null;
+            };
         }
         return switch (method.getName()) {
             case "contains" ->
@@ -93,7 +111,7 @@ final class ConstantLookups {
     /** An expression is never null, so a missing key takes another path unless there is a constant for it. */
     private @Nullable Value valueOf(Map<?, ?> map, List<Value> arguments) {
         Value otherwise = arguments.size() > 2 ? arguments.get(2) : Value.Special.NULL;
-        if (otherwise instanceof Value.Captured constant) {
+        if (otherwise instanceof Value.Captured constant && JdkCalls.isImmutable(constant.type())) {
             return oneOf(
                     Stream.concat(map.values().stream(), Stream.of(constant.object()))
                             .toList(),
@@ -109,14 +127,26 @@ final class ConstantLookups {
                 : otherwise;
     }
 
-    /** Returns a call that yields one of some values, if all have the same immutable class. */
+    /** Returns a call that yields one of some values, if all have the same immutable or record class. */
     private @Nullable Value oneOf(Collection<?> values, Method method, List<Value> arguments) {
         List<Class<?>> types = values.stream()
                 .<Class<?>>map(value -> value == null ? Object.class : value.getClass())
                 .distinct()
                 .toList();
-        return types.size() == 1 && JdkCalls.isImmutable(types.get(0))
+        return types.size() == 1
+                        && (JdkCalls.isImmutable(types.get(0))
+                                || (types.get(0).isRecord() && values.size() <= MAX_RECORDS))
                 ? expressions.expression(ExpressionBuilder.nameOf(method), method, arguments, types.get(0))
+                : null;
+    }
+
+    /** Returns an immutable component of a record that was looked up; null for any other. */
+    @Nullable
+    Value component(Value.Expression record, Field field) {
+        Method read = ExpressionBuilder.method(RecordShape.class, "componentOf", Object.class, int.class);
+        Value index = new Value.Constant(RecordShape.of(record.type()).indexOf(field.getName()), int.class);
+        return JdkCalls.isImmutable(field.getType())
+                ? expressions.expression(Value.Expression.COMPONENT, read, List.of(record, index), field.getType())
                 : null;
     }
 }

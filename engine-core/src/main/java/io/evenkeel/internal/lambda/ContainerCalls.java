@@ -190,6 +190,7 @@ final class ContainerCalls {
     private @Nullable Value callbacks(Method method, List<Value> arguments, int receivers) {
         if (!Modifier.isStatic(method.getModifiers())
                 && !(arguments.get(0) instanceof Callbacks)
+                && !ComparatorCalls.isModel(arguments.get(0))
                 && !(arguments.get(0) instanceof Closure closure && closure.type() == Comparator.class)) {
             return null; // the receiver may override the method
         }
@@ -206,7 +207,10 @@ final class ContainerCalls {
     private void pass(Value element, FunctionArgument callback) {
         Value function = callback.function();
         // A comparator that is null stands for the natural order.
-        boolean isNotNull = function instanceof Closure || function instanceof Instance || function instanceof Captured;
+        boolean isNotNull = function instanceof Closure
+                || function instanceof Instance
+                || function instanceof Captured
+                || function instanceof Value.Struct;
         if (function instanceof Callbacks composed) {
             composed.callbacks().forEach(inner -> pass(element, inner));
         } else if (isFunction(callback.type()) || (callback.type() == Comparator.class && isNotNull)) {

@@ -46,7 +46,7 @@ final class ExpressionBuilder {
 
     private static final Set<String> DATE_GETTERS =
             Set.of("getYear", "getMonth", "getMonthValue", "getDayOfMonth", "getDayOfYear", "getDayOfWeek");
-    private static final Set<String> TIME_GETTERS = Set.of("toLocalDate", "getHour", "getMinute");
+    private static final Set<String> TIME_GETTERS = Set.of("toLocalDateTime", "toLocalDate", "getHour", "getMinute");
 
     /** In a recipe of {@code StringConcatFactory}, the place of an argument and of a further constant. */
     private static final String ARGUMENT = "\1";
@@ -62,6 +62,7 @@ final class ExpressionBuilder {
 
     final EnumOperations enums;
     final ConstantLookups lookups;
+    final FormatCalls formats;
 
     private final ExecutionPath path;
     private final RegexCalls regexes;
@@ -73,6 +74,7 @@ final class ExpressionBuilder {
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
         this.lookups = new ConstantLookups(path, this);
+        this.formats = new FormatCalls(path, this);
         this.regexes = new RegexCalls(path, this);
         this.enums = new EnumOperations(path, this);
     }
@@ -147,7 +149,10 @@ final class ExpressionBuilder {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Class<?> owner = method.getDeclaringClass();
-        if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
+        Value formatted = formats.call(method, arguments);
+        if (formatted != null) {
+            return formatted;
+        } else if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
             return lookups.call(method, arguments);
         } else if ((owner == List.class || owner == Collection.class)
                 && arguments.size() == 1
@@ -155,6 +160,8 @@ final class ExpressionBuilder {
             return ofList(method.getName(), arguments.get(0));
         } else if (owner == String.class && method.getName().equals(Expression.SPLIT)) {
             return split(arguments);
+        } else if (owner == Pattern.class && method.getName().equals(Expression.SPLIT)) {
+            return splitByPattern(arguments);
         } else if (owner == Pattern.class
                 || owner == Matcher.class
                 || (owner == String.class && method.getName().equals("matches"))) {
@@ -218,13 +225,32 @@ final class ExpressionBuilder {
                 String[].class);
     }
 
-    /** Returns an operation on the array of a split, if that is by one character. */
+    /** Does the same for the arguments of {@link Pattern#split}. */
+    @Nullable
+    Value splitByPattern(List<Value> arguments) {
+        Value string = arguments.get(1);
+        if (!(arguments.get(0) instanceof Captured constant
+                && constant.object() instanceof Pattern pattern
+                && pattern.flags() == 0
+                && string.type() == String.class
+                && isOperand(string))) {
+            return null;
+        }
+        List<Value> swapped = new ArrayList<>(arguments);
+        swapped.set(0, string);
+        swapped.set(1, new Captured(pattern.pattern()));
+        return split(swapped);
+    }
+
+    /** Returns an operation on the array of a split. */
     private @Nullable Value ofSplit(String name, Class<?> type, Expression split, List<Value> more) {
         String regex = ((Captured) split.operands().get(1)).object().toString();
         List<Value> operands = new ArrayList<>(split.operands());
-        operands.set(1, new Value.Constant((int) regex.charAt(regex.length() - 1), int.class));
+        if (ONE_CHARACTER.matcher(regex).matches()) {
+            operands.set(1, new Value.Constant((int) regex.charAt(regex.length() - 1), int.class));
+        }
         operands.addAll(2, more);
-        return ONE_CHARACTER.matcher(regex).matches() ? expression(name, null, operands, type) : null;
+        return expression(name, null, operands, type);
     }
 
     private @Nullable Value ofList(String method, Value list) {
@@ -257,17 +283,13 @@ final class ExpressionBuilder {
     private @Nullable Value ofLocalTime(String call, String getter, Value timestamp) {
         boolean isMonth = call.equals("YearMonth.from");
         boolean isOfDate = isMonth || DATE_GETTERS.contains(getter);
-        if (timestamp instanceof Expression zoned
-                && (isOfDate || TIME_GETTERS.contains(getter))
-                && (zoned.name().equals("Instant.atZone") || zoned.name().equals("Instant.atOffset"))) {
-            Value local = call(method(LocalDateTime.class, "ofInstant", Instant.class, ZoneId.class), zoned.operands());
-            if (local == null) {
-                return null;
-            }
-            roots.remove(zoned); // it fails exactly if the local time does
-            return isOfDate
-                    ? ofLocalTime(call, getter, local)
-                    : call(method(LocalDateTime.class, getter), List.of(local));
+        Value local = isOfDate || TIME_GETTERS.contains(getter) ? localTime(timestamp) : null;
+        if (local != null) {
+            return getter.equals("toLocalDateTime")
+                    ? local
+                    : isOfDate
+                            ? ofLocalTime(call, getter, local)
+                            : call(method(LocalDateTime.class, getter), List.of(local));
         }
         Value date = isOfDate && timestamp.type() == LocalDateTime.class
                 ? call(method(LocalDateTime.class, "toLocalDate"), List.of(timestamp))
@@ -279,6 +301,20 @@ final class ExpressionBuilder {
                                 ? method(YearMonth.class, getter, TemporalAccessor.class)
                                 : method(LocalDate.class, getter),
                         List.of(date));
+    }
+
+    /** Returns the local time of an instant at a zone or offset; null for any other value. */
+    @Nullable
+    Value localTime(Value timestamp) {
+        if (!(timestamp instanceof Expression zoned
+                && (zoned.name().equals("Instant.atZone") || zoned.name().equals("Instant.atOffset")))) {
+            return null;
+        }
+        Value local = call(method(LocalDateTime.class, "ofInstant", Instant.class, ZoneId.class), zoned.operands());
+        if (local != null) {
+            roots.remove(zoned); // it fails exactly if the local time does
+        }
+        return local;
     }
 
     /** Interprets the {@code +} of strings. */
@@ -324,7 +360,8 @@ final class ExpressionBuilder {
         return arguments.get(0);
     }
 
-    private @Nullable Value asString(Value value, Class<?> declared) {
+    @Nullable
+    Value asString(Value value, Class<?> declared) {
         if (declared == char.class
                 && value instanceof Expression cast
                 && cast.name().equals(Expression.CAST)
@@ -350,7 +387,11 @@ final class ExpressionBuilder {
         Expression result = new Expression(name, method, operands, type);
         if (result.weight() > MAX_WEIGHT
                 || !operands.stream()
-                        .skip(isLookup(method) && lookups.isTable(operands.get(0)) ? 1 : 0)
+                        .skip(
+                                name.equals(Expression.COMPONENT)
+                                                || (isLookup(method) && lookups.isTable(operands.get(0)))
+                                        ? 1
+                                        : 0)
                         .allMatch(this::isOperand)) {
             return null;
         }

@@ -56,6 +56,10 @@ final class Fields {
                 Value part =
                         struct.parts().get(PartsRead.accessors(struct.type()).indexOf(accessor));
                 return part == Special.UNREAD ? new Computed(type) : part;
+            } else if (owner instanceof Value.Expression found) {
+                return Objects.requireNonNullElse(
+                        Objects.requireNonNull(findings.expressions()).lookups.component(found, field),
+                        new Computed(type));
             }
         }
         if (field != null && owner instanceof Input bean && findings.isBean(bean)) {
@@ -102,12 +106,15 @@ final class Fields {
         Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
         Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
         Value constant = field == null || findings.path == null ? null : findings.path.staticField(field, context);
+        Value comparator = field == null ? null : ComparatorCalls.constant(field, values);
         if (field != null && constant != null) {
             ExpressionBuilder expressions = findings.expressions();
             if (expressions != null && EnumOperations.isSwitchTable(field)) {
                 expressions.enums.addSwitchTable(constant);
+            } else if (expressions != null && ConstantFields.isReadOnlyTable(field)) {
+                expressions.lookups.add(constant);
             }
-            return constant;
+            return comparator != null && constant != Special.NULL ? comparator : constant;
         } else if (field != null && field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
             return columnType(field);
         }
@@ -119,12 +126,12 @@ final class Fields {
         } else if (ConstantFields.isReadOnlyArray(field)) {
             findings.adopts(type);
             return new Instance(type, true);
-        } else if (ConstantFields.isImmutableCollection(field) || ConstantFields.isReadOnlyHashTable(field)) {
+        } else if (ConstantFields.isImmutableCollection(field) || ConstantFields.isReadOnlyTable(field)) {
             return JdkCalls.IMMUTABLE_COLLECTION;
         } else if (JdkCalls.CONSTANT_HOLDERS.contains(field.getDeclaringClass())) {
             return JdkCalls.STANDARD_CONSTANT;
         }
-        return new Computed(type);
+        return comparator != null ? comparator : new Computed(type);
     }
 
     private static Value columnType(Field constant) {

@@ -86,7 +86,8 @@ final class Findings {
                 read,
                 rowType,
                 result,
-                impurity == null && readsBroadcast ? Analysis.READS_BROADCAST : impurity,
+                impurity == null && readsBroadcast ? "reads a broadcast variable" : impurity,
+                impurity == null,
                 mayThrow,
                 branches);
     }

@@ -1,7 +1,9 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.broadcast.Broadcast;
+import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
@@ -10,6 +12,8 @@ import io.evenkeel.stats.DoubleAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.math.MathContext;
 import java.net.URI;
 import java.time.ZoneId;
@@ -45,12 +49,18 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
 
     /** Returns the key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
-        return of(function, new Walk(MAX_VALUES, false));
+        return of(function, MAX_VALUES);
+    }
+
+    /** Returns the key of a function that holds at most so many values. */
+    static Optional<FunctionKey> of(Object function, int maxValues) {
+        return of(function, new Walk(maxValues, false));
     }
 
     /**
-     * Returns a key that is equal for copies with the same analysis. It also covers numeric accumulators and broadcasts, whose
-     * state is in mutable fields, which the analysis does not read.
+     * Returns a key that is equal for copies with the same analysis. It also covers numeric accumulators and
+     * broadcasts, whose state is in mutable fields, which the analysis does not read. Nor does it read a {@link
+     * LookupTable}, other than a short list or set. Objects of any class are covered if their fields are final.
      *
      * @param maxValues the limit for the values of the function and of the functions that it holds
      */
@@ -62,7 +72,13 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
      * Returns such a key, for generated code that is given each task's copy of the function instead of retaining one.
      */
     public static Optional<FunctionKey> withSharedVariables(Object function) {
-        return forAnalysis(function, MAX_VALUES);
+        return of(function).or(() -> forAnalysis(function, MAX_VALUES));
+    }
+
+    /** Returns the numeric accumulators that a function holds; none if it has no such key. */
+    static List<Accumulator> accumulatorsOf(Object function) {
+        Walk walk = new Walk(MAX_VALUES, true);
+        return of(function, walk).isPresent() ? walk.accumulators : List.of();
     }
 
     @Override
@@ -77,6 +93,11 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         /** The number of values that may still be visited. */
         private int left;
 
+        /** The same for objects of ordinary classes, which can form a cycle. */
+        private int objectsLeft = 32;
+
+        private final List<Accumulator> accumulators = new ArrayList<>();
+
         Walk(int left, boolean acceptsSharedVariables) {
             this.left = left;
             this.acceptsSharedVariables = acceptsSharedVariables;
@@ -90,7 +111,41 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         } else if (function instanceof ComponentSelection) {
             return Optional.of(new FunctionKey(type, function, List.of()));
         }
-        return type.isRecord() ? ofRecord(function, type, walk) : Optional.empty();
+        if (type.isRecord()) {
+            return ofRecord(function, type, walk);
+        }
+        // Functions may compare other objects by identity, so no copy of those may stand for another.
+        return walk.acceptsSharedVariables ? ofObject(function, type, walk) : Optional.empty();
+    }
+
+    /** Returns the key of an object whose fields are all final. */
+    private static Optional<FunctionKey> ofObject(Object object, Class<?> type, Walk walk) {
+        List<Object> held = new ArrayList<>();
+        if (type.isArray() || walk.objectsLeft-- <= 0) {
+            return Optional.empty();
+        }
+        for (Class<?> owner = type; owner != Object.class; owner = owner.getSuperclass()) {
+            if (ClassFiles.isJdk(owner) || !holdFields(object, owner, held, walk)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new FunctionKey(type, type, held));
+    }
+
+    private static boolean holdFields(Object object, Class<?> owner, List<Object> held, Walk walk) {
+        try {
+            for (Field field : owner.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())
+                        && !(Modifier.isFinal(field.getModifiers())
+                                && field.trySetAccessible()
+                                && hold(field.get(object), held, walk))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IllegalAccessException | LinkageError e) {
+            return false;
+        }
     }
 
     private static Optional<FunctionKey> key(Class<?> type, SerializedLambda lambda, Walk walk) {
@@ -133,6 +188,15 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         } else if (value == null || isConstant(value)) {
             held.add(comparable(value));
             return true;
+        } else if (walk.acceptsSharedVariables
+                && value instanceof LookupTable
+                && !(value instanceof Collection<?> elements && elements.size() <= ComparisonCalls.MAX_IN_LIST)) {
+            held.add(List.of(value.getClass()));
+            return true;
+        } else if (value instanceof LookupTable.OfMap map
+                && (map.size() > walk.left
+                        || !map.values().stream().allMatch(each -> each == null || isConstant(each)))) {
+            return false; // its values have an identity, and may refer back to it
         } else if (ConstantClasses.isHolder(value.getClass())) {
             held.add(value.getClass());
             held.add(ConstantClasses.acceptsNull(value));
@@ -142,6 +206,7 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         } else if (walk.acceptsSharedVariables
                 && (value instanceof LongAccumulator || value instanceof DoubleAccumulator)) {
             Accumulator accumulator = (Accumulator) value;
+            walk.accumulators.add(accumulator);
             held.add(List.of(value.getClass(), accumulator.identity(), accumulator.name()));
             return true;
         } else if (walk.acceptsSharedVariables && value instanceof Broadcast<?> broadcast) {

@@ -26,6 +26,9 @@ final class HarmlessCalls {
             "java.lang.Math.random",
             "java.util.UUID.randomUUID");
 
+    private static final Set<String> LIST_FACTORIES =
+            Set.of("java.util.List.of", "java.util.Collections.emptyList", "java.util.Collections.singletonList");
+
     /** Methods of lists that call no method of an element. */
     private static final Set<String> OPAQUE_TO_ELEMENTS = Set.of("add", "get", "size", "isEmpty");
 
@@ -37,6 +40,7 @@ final class HarmlessCalls {
     private final boolean emitsToConsumer;
     private boolean waits;
     private boolean rounds;
+    private boolean hasEffects;
     private boolean storesObjects;
     private boolean inspectsElements;
     private int threadsRead;
@@ -61,6 +65,7 @@ final class HarmlessCalls {
                 || UNORDERED.contains(name)
                 || isInterrupt
                 || (emitsToConsumer && owner == Consumer.class && isArgument(receiver))) {
+            hasEffects = true;
             return new Value.Computed(method.getReturnType());
         } else if (name.equals("java.lang.Thread.currentThread")) {
             threadsRead++;
@@ -68,7 +73,7 @@ final class HarmlessCalls {
         } else if (name.equals("java.util.ArrayList.add") && JdkCalls.isLocalContainer(receiver)) {
             storesObjects |= !arguments.stream().allMatch(JdkCalls::isInert);
             return new Value.Computed(method.getReturnType());
-        } else if (name.equals("java.util.List.of")) {
+        } else if (LIST_FACTORIES.contains(name)) {
             storesObjects |= !arguments.stream().allMatch(JdkCalls::isInert);
             return JdkCalls.IMMUTABLE_COLLECTION;
         }
@@ -99,11 +104,9 @@ final class HarmlessCalls {
     }
 
     Effects finish(Analysis analysis) {
-        return new Effects(
-                analysis.isPure() && threadsRead <= threadsInterrupted && !(storesObjects && inspectsElements),
-                waits,
-                rounds,
-                isList(analysis.result()));
+        boolean isStateless =
+                analysis.isPure() && threadsRead <= threadsInterrupted && !(storesObjects && inspectsElements);
+        return new Effects(isStateless, isStateless && !hasEffects, waits, rounds, isList(analysis.result()));
     }
 
     private static boolean isList(Value value) {

@@ -76,10 +76,16 @@ public final class LambdaAnalyzer {
             return Effects.UNKNOWN;
         }
         Class<?> type = implemented.get(0);
-        return cached(EFFECTS, function, List.of(), cause -> Effects.UNKNOWN, () -> {
-            HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
-            return harmless.finish(interpret(function, type, rowsFor(type), () -> new Findings(null, harmless, null)));
-        });
+        return cached(
+                EFFECTS,
+                () -> FunctionKey.forAnalysis(function, MAX_CACHED_VALUES),
+                List.of(),
+                cause -> Effects.UNKNOWN,
+                () -> {
+                    HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
+                    return harmless.finish(
+                            interpret(function, type, rowsFor(type), () -> new Findings(null, harmless, null)));
+                });
     }
 
     /** Returns the tests by which a predicate decides on rows of a shape. */
@@ -88,7 +94,7 @@ public final class LambdaAnalyzer {
                 findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), () -> findings);
         return cached(
                 DECISIONS,
-                predicate,
+                () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES),
                 List.of(rows),
                 cause -> Decision.Outcome.UNKNOWN,
                 () -> ExecutionPath.explore(rows, onPath));
@@ -112,7 +118,7 @@ public final class LambdaAnalyzer {
                 findings -> interpret(function, SerializableFunction.class, argument, () -> findings);
         return cached(
                 TRACES,
-                function,
+                () -> FunctionKey.of(function, MAX_CACHED_VALUES), // a trace refers to the content of tables
                 List.of(rows, Optional.ofNullable(list), answers),
                 cause -> Trace.UNKNOWN,
                 () -> ExecutionPath.trace(rows, list, answers, onPath));
@@ -161,24 +167,21 @@ public final class LambdaAnalyzer {
         List<Class<?>> classes = arguments.stream().<Class<?>>map(Value::type).toList();
         return cached(
                 ANALYSES,
-                function,
+                () -> FunctionKey.forAnalysis(function, MAX_CACHED_VALUES),
                 List.of(type, Optional.ofNullable(rows), arguments, classes),
                 LambdaAnalyzer::failed,
                 () -> interpret(function, type, arguments, () -> new Findings(rows, null, null)));
     }
 
     /** @param context everything besides the function that the result depends on */
-    @SuppressWarnings("ReferenceEquality") // caches have no other equality
     private static <T> T cached(
             ClassScopedCache<T> cache,
-            Object function,
+            Supplier<Optional<FunctionKey>> function,
             List<?> context,
             Function<Throwable, T> ifFailed,
             Supplier<T> analysis) {
         try {
-            // A trace may refer to the value of a broadcast variable.
-            Optional<FunctionKey> key = FunctionKey.forAnalysis(function, MAX_CACHED_VALUES)
-                    .filter(any -> cache != TRACES || FunctionKey.of(function).isPresent());
+            Optional<FunctionKey> key = function.get();
             return key.isEmpty() ? analysis.get() : cache.get(List.of(key.get(), context), analysis);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return ifFailed.apply(e);

@@ -263,6 +263,15 @@ final class ListTraversal {
             return ofList(calls, name, receiver, last);
         } else if (state == State.STREAMING && receiver == source) {
             return ofStream(calls, name, last);
+        } else if (state == State.UNUSED
+                && isOfNothing()
+                && name.equals("stream")
+                && receiver instanceof Value.OptionalOf optional) {
+            element = optional.equals(Value.OptionalOf.EMPTY) ? null : optional.value();
+            return newStream();
+        } else if (state == State.UNUSED && name.equals("splitAsStream")) {
+            Value array = Objects.requireNonNull(path.expressions).splitByPattern(arguments);
+            return array != null && chooseSplit(array) ? streamOf(SPLIT_LIST) : null;
         } else if (receiver.equals(ITERATOR)) {
             return ofIterator(name);
         } else if (receiver.equals(RESULTS)

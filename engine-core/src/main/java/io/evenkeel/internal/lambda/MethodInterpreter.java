@@ -301,6 +301,11 @@ final class MethodInterpreter extends Interpreter<Value> {
     }
 
     private Value array(Class<?> type, Value length) {
+        ExpressionBuilder expressions = findings.expressions();
+        Value known = expressions == null ? null : expressions.formats.newArray(type, length);
+        if (known != null) {
+            return known;
+        }
         findings.consume(length);
         findings.mayThrow();
         return new Instance(type, true);
@@ -381,7 +386,8 @@ final class MethodInterpreter extends Interpreter<Value> {
 
     @Override
     public Value ternaryOperation(AbstractInsnNode next, Value array, Value index, Value element) {
-        if (array instanceof Value.Names) {
+        ExpressionBuilder expressions = findings.expressions();
+        if (array instanceof Value.Names || (expressions != null && expressions.formats.store(array, index, element))) {
             return new Computed(void.class);
         }
         findings.mayThrow();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ final class OptionalCalls {
         calls.findings.mayThrow();
         if (name.equals("of") || name.equals("ofNullable")) {
             return wrap(calls, arguments.get(0));
+        } else if (name.equals("empty")) {
+            return OptionalOf.EMPTY;
         }
         Value followed = !arguments.isEmpty() && arguments.get(0) instanceof OptionalOf known
                 ? follow(calls, method, known, arguments)
@@ -62,10 +65,10 @@ final class OptionalCalls {
     }
 
     /**
-     * Interprets such a method on a path, where it is known whether a value is present. Returns null if it takes a
-     * function, or throws.
+     * Interprets such a method on a path, where it is known whether a value is present. Returns null if it throws, or
+     * takes an unknown function.
      */
-    static @Nullable Value onPath(ExecutionPath path, Method method, List<Value> arguments) {
+    static @Nullable Value onPath(Calls calls, ExecutionPath path, Method method, List<Value> arguments) {
         Value first = arguments.isEmpty() ? Value.Special.NULL : arguments.get(0);
         String name = ExpressionBuilder.nameOf(method);
         if (first instanceof OptionalOf known) {
@@ -75,7 +78,10 @@ final class OptionalCalls {
                 case "Optional.isEmpty" -> ComparisonCalls.truth(!isPresent);
                 case "Optional.get", "Optional.orElseThrow" -> isPresent ? known.value() : null;
                 case "Optional.orElse" -> isPresent ? known.value() : arguments.get(1);
-                default -> null;
+                default ->
+                    arguments.size() == 2 && arguments.get(1) instanceof Value.Closure function
+                            ? withFunction(calls, path, method, known, function)
+                            : null;
             };
         }
         return switch (name) {
@@ -88,9 +94,31 @@ final class OptionalCalls {
         };
     }
 
+    private static @Nullable Value withFunction(
+            Calls calls, ExecutionPath path, Method method, OptionalOf receiver, Value function) {
+        if (receiver.equals(OptionalOf.EMPTY)) {
+            return switch (method.getName()) {
+                case "map", "flatMap", "filter" -> receiver;
+                case "orElseGet" -> calls.virtual(MethodResolver.functionalMethod(Supplier.class), List.of(function));
+                default -> null;
+            };
+        }
+        return switch (method.getName()) {
+            case "map" -> {
+                Value result = apply(calls, method, function, receiver);
+                yield path.isNull(result) ? OptionalOf.EMPTY : new OptionalOf(result);
+            }
+            case "flatMap" -> apply(calls, method, function, receiver) instanceof OptionalOf result ? result : null;
+            case "filter" ->
+                path.holds(apply(calls, method, function, receiver), sign -> sign != 0) ? receiver : OptionalOf.EMPTY;
+            case "orElseGet", "orElseThrow" -> receiver.value();
+            default -> null;
+        };
+    }
+
     private static Value wrap(Calls calls, Value value) {
         calls.findings.inspect(value);
-        return calls.values.bounded(new OptionalOf(value));
+        return calls.values.bounded(new OptionalOf(ValueOperations.withoutNull(value)));
     }
 
     /** Interprets a method that reads only what its function argument does of a known value; returns null for any other. */

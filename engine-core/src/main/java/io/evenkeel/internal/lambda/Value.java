@@ -213,6 +213,8 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
     /** An {@code Optional} that is empty or has this value. Whatever decides which of the two already counts as read. */
     record OptionalOf(Value value) implements Value {
+        static final OptionalOf EMPTY = new OptionalOf(Special.NULL);
+
         @Override
         public Class<?> type() {
             return Optional.class;
@@ -393,13 +395,16 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** The array of {@link String#split}. It takes the string, a constant pattern of one character or of a run of such, and the limit. */
         public static final String SPLIT = "split";
 
-        /** The length of that array. It takes the string, an ASCII separator and the limit. */
+        /** The length of that array. It takes the string, an ASCII separator or the pattern and the limit. */
         public static final String SPLIT_COUNT = "splitCount";
 
         /** The constructor of {@code BigDecimal} from a string. */
         public static final String PARSE_DECIMAL = "parseDecimal";
 
-        /** An element of {@link String#split}. It takes the string, an ASCII separator, the index and the limit. */
+        /**
+         * An element of {@link String#split}. It takes the string, an ASCII separator or the pattern, the index and the
+         * limit.
+         */
         public static final String SPLIT_PART = "splitPart";
 
         /**
@@ -410,6 +415,9 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         /** Takes the same operands, and is 1 if there is a match with that group, and otherwise 0. */
         public static final String HAS_GROUP = "hasGroup";
+
+        /** A component of a record in a table. It takes the record and the index. */
+        public static final String COMPONENT = "component";
 
         /** The ordinal of an enum constant. */
         public static final String ORDINAL = "ordinal";

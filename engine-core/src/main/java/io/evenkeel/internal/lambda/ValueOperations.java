@@ -145,6 +145,9 @@ final class ValueOperations {
         if (one.equals(other)) {
             return one;
         }
+        if (one instanceof Value.OptionalOf left && other instanceof Value.OptionalOf right) {
+            return bounded(new Value.OptionalOf(withoutNull(merge(left.value(), right.value()))));
+        }
         Class<?> kind = Primitives.onStack(one.type());
         if (one == Special.UNSET || other == Special.UNSET || kind != Primitives.onStack(other.type())) {
             return Special.UNSET;
@@ -157,6 +160,16 @@ final class ValueOperations {
         boolean isTooLarge = merged.weight() > MAX_WEIGHT
                 || (merged instanceof Choice choice && choice.alternatives().size() > MAX_ALTERNATIVES);
         return isTooLarge ? compute(Object.class, merged) : merged;
+    }
+
+    /** Returns what a value is unless it is null; null itself if there is no other alternative. */
+    static Value withoutNull(Value value) {
+        return value instanceof Choice choice
+                ? choice.alternatives().stream()
+                        .filter(alternative -> alternative != Special.NULL)
+                        .reduce(ValueOperations::choice)
+                        .orElseThrow()
+                : value;
     }
 
     private Value mergeParts(Struct left, Struct right) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.lambda.CapturedObjects;
 import io.evenkeel.stats.Accumulator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Java serialisation of objects that carry the user's functions, read back under the application's class loader. Only
@@ -38,17 +40,39 @@ public final class JavaBytes {
 
     /** Writes an object, and reports the accumulators that it references. */
     public static byte[] write(Object value, Consumer<Accumulator> accumulators) {
-        return writeWatching(value, part -> {
+        return writeWatching(value, reporting(accumulators));
+    }
+
+    /**
+     * Does the same for a stage's program, in which {@link CapturedObjects} are replaced. It may report an accumulator
+     * repeatedly.
+     */
+    public static byte[] writeProgram(StageProgram program, ClassLoader loader, Consumer<Accumulator> accumulators) {
+        CapturedObjects captured = new CapturedObjects(loader);
+        byte[] bytes;
+        do {
+            bytes = write(
+                    program, reporting(copy -> accumulators.accept(captured.originalOf(copy))), captured::replace);
+        } while (captured.excludeShared());
+        return bytes;
+    }
+
+    private static Consumer<Object> reporting(Consumer<Accumulator> accumulators) {
+        return part -> {
             if (part instanceof Accumulator accumulator) {
                 accumulators.accept(accumulator);
             }
-        });
+        };
     }
 
     /** Writes an object, and passes it and each object that it refers to once to {@code parts}. */
     public static byte[] writeWatching(Object value, Consumer<Object> parts) {
+        return write(value, parts, UnaryOperator.identity());
+    }
+
+    private static byte[] write(Object value, Consumer<Object> parts, UnaryOperator<Object> replacement) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new WatchingOutput(bytes, parts)) {
+        try (ObjectOutputStream out = new WatchingOutput(bytes, parts, replacement)) {
             out.writeObject(value);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw new EngineException(
@@ -88,10 +112,12 @@ public final class JavaBytes {
 
         private final Consumer<Object> parts;
 
+        private final UnaryOperator<Object> replacement;
         private final Set<Object> wrapped = Collections.newSetFromMap(new IdentityHashMap<>());
 
-        WatchingOutput(OutputStream out, Consumer<Object> parts) throws IOException {
+        WatchingOutput(OutputStream out, Consumer<Object> parts, UnaryOperator<Object> replacement) throws IOException {
             super(out);
+            this.replacement = replacement;
             this.parts = parts;
             enableReplaceObject(true);
         }
@@ -102,7 +128,7 @@ public final class JavaBytes {
                 return new MethodReference(lambda, lambda.getInstantiatedMethodType());
             }
             parts.accept(value);
-            return value;
+            return replacement.apply(value);
         }
     }
 

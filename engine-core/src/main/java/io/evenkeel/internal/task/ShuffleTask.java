@@ -18,6 +18,9 @@ import io.evenkeel.internal.exec.exchange.RowOutput;
 import io.evenkeel.internal.exec.exchange.SortedRoundRobinOutput;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.ComputedPairs;
+import io.evenkeel.internal.exec.project.PairProjection;
+import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.plan.adapt.Redirect;
 import io.evenkeel.internal.record.Records;
@@ -171,8 +174,12 @@ final class ShuffleTask {
             SpillContext spills,
             long combineBytes)
             throws Exception {
-        try (RowOutput encoding = open(output, exchange, checksum, context, rules, spills, combineBytes)) {
-            rows.forEachRemaining(new Checked(encoding, context));
+        ComputedPairs pairs = new ComputedPairs(output.key(), output.value());
+        boolean mapsFirst = output.combiner() != null && pairs.isNeeded();
+        ComputedPairs functions = mapsFirst ? new ComputedPairs(PairProjection.KEY, PairProjection.VALUE) : pairs;
+        try (RowOutput encoding = open(output, functions, exchange, checksum, context, rules, spills, combineBytes)) {
+            ColumnSink sink = new Checked(encoding, context);
+            rows.forEachRemaining(mapsFirst ? new StepSink.Mapping(pairs, sink) : sink);
             encoding.finish();
         }
     }
@@ -222,6 +229,7 @@ final class ShuffleTask {
 
     private static RowOutput open(
             StageOutput.ToShuffle output,
+            ComputedPairs functions,
             ExchangeWriter exchange,
             @Nullable KeyChecksum checksum,
             TaskContext context,
@@ -230,13 +238,13 @@ final class ShuffleTask {
             long combineBytes) {
         Combiner<Object, Object> combiner = output.combiner();
         if (output.rule() instanceof PartitionRule.ByOrdinal ordinal && ordinal.sorted()) {
-            return new SortedRoundRobinOutput(output.value(), exchange, context, spills);
+            return new SortedRoundRobinOutput(functions.value(), exchange, context, spills);
         }
         if (combiner != null) {
             AggregationContext aggregation = AggregationContext.of(context, rules, spills);
             return new PartialAggregation(
-                    output.key(), output.value(), combiner, aggregation, exchange, combineBytes, checksum);
+                    functions.key(), functions.value(), combiner, aggregation, exchange, combineBytes, checksum);
         }
-        return new PartitionedOutput(output.key(), output.value(), exchange);
+        return new PartitionedOutput(functions.key(), functions.value(), exchange);
     }
 }

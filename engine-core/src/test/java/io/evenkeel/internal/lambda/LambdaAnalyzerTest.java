@@ -183,6 +183,7 @@ class LambdaAnalyzerTest {
                 .allMatch(LambdaAnalyzer::isPure);
         assertThat(List.<OfOrder>of(
                         order -> SEEN.contains(order.country()),
+                        order -> SEEN.add(order.country()),
                         order -> BUFFER.get(),
                         order -> WRITTEN[0],
                         order -> WRITTEN[0]++,

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ElementPairs;
+import io.evenkeel.internal.exec.project.ExpandingSink;
 import io.evenkeel.internal.exec.project.PushListener;
 import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.UnnestedRows;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink takes the results one
  * at a time. Confined to the task's thread.
  */
-final class UnnestSink implements ColumnSink {
+final class UnnestSink implements ExpandingSink {
     /** A slow task can be split after this many input rows. */
     private static final int MIN_PACED_ROWS = 128;
 
@@ -64,6 +65,22 @@ final class UnnestSink implements ColumnSink {
         this.operator = operator;
         this.pacer = pacer;
         this.next = next;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // rows have the user's declared types
+    public SerializableFunction<Object, Object> expansion() {
+        return (SerializableFunction<Object, Object>) function;
+    }
+
+    @Override
+    public ColumnSink calling() {
+        return calling;
+    }
+
+    @Override
+    public ColumnSink with(SerializableFunction<Object, Object> expansion, ColumnSink calling) {
+        return new UnnestSink(expansion, calling, operator, pacer, next);
     }
 
     @Override
@@ -153,7 +170,7 @@ final class UnnestSink implements ColumnSink {
     private @Nullable UnnestedRows prepare(ColumnRows rows, ElementPairs elements) {
         Object example = operator.example();
         if (example != null && (unnested == null || !unnested.takesElements())) {
-            unnested = UnnestedRows.of(rows, elements, function, example).orElse(null);
+            unnested = UnnestedRows.of(rows, elements, expansion(), example).orElse(null);
             isOff = unnested == null;
         }
         return unnested;

@@ -48,27 +48,6 @@ final class ComputedFilter implements Prefilter.Marker {
                 earlier));
     }
 
-    /**
-     * Returns the marker that calls a filter which reads a broadcast variable, and so cannot be a pending step; empty
-     * for any other.
-     */
-    static Optional<Prefilter.Marker> ofBroadcast(ColumnRows rows, SerializablePredicate<Object> filter, int earlier) {
-        if (FunctionKey.of(filter).isPresent()) {
-            return Optional.empty();
-        }
-        Outcome outcome = new Outcome(filter);
-        return rows.records().computed(outcome, rows.columns().length).map(computed -> {
-            FunctionEvaluator calls = new FunctionEvaluator(rows.records(), outcome, computed);
-            int mark = computed.rows().form().columns().length() - 1;
-            return new ComputedFilter(
-                    (columns, end, positions, count) -> {
-                        Vector[] all = calls.evaluate(columns, end, positions, count, true);
-                        return all == null ? null : new Vector[] {all[mark]};
-                    },
-                    earlier);
-        });
-    }
-
     @Override
     public boolean mark(Vector[] columns, int count, long[] into) {
         Vector[] outcome = evaluator == null || count > positions.length

@@ -3,10 +3,15 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.lambda.DeferredAdds;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.stats.LongAccumulator;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComputedStep {
 
-    private final ComputedColumns computed;
     private final RowFilter conditions;
     private final List<RowWork.Step> steps;
     private final int[] positions = new int[Batch.MAX_ROWS];
@@ -28,35 +32,67 @@ final class ComputedStep {
     /** Whether calling the function for each row also pays. */
     private final boolean computesEachRow;
 
+    /** Creates the rows that are passed on. */
+    private final RecordLoops results;
+
+    /** The column that is 0 where a filter among {@link CollapsedSteps} has rejected a row, or -1. */
+    private final int presence;
+
+    private final List<Addition> additions = new ArrayList<>();
+
+    /** The number of the last rows that the function was evaluated for. */
+    private int count;
+
+    /** The column with what the function adds to an accumulator. */
+    private record Addition(LongAccumulator accumulator, int column) {}
+
     private ComputedStep(
             ColumnRows rows,
             SerializableFunction<Object, Object> function,
             ComputedColumns computed,
             RowFilter conditions,
-            boolean allowsStrings) {
+            List<LongAccumulator> accumulators,
+            boolean encodesStrings) {
+        RowForm form = computed.rows().form();
+        for (LongAccumulator accumulator : accumulators) {
+            additions.add(
+                    new Addition(accumulator, ((RowForm.Column) form.parts().get(1)).number()));
+            form = form.parts().get(0);
+        }
+        boolean isCollapsed = form.valueType() == CollapsedSteps.Passed.class;
+        if (isCollapsed && form instanceof RowForm.OrNull nullable) {
+            this.presence = nullable.number();
+            form = nullable.form();
+        } else {
+            this.presence = -1;
+        }
+        form = isCollapsed ? form.parts().get(0) : form;
+        // No generated loop can hold a function without a key, so its alternative is single rows.
         this.computesEachRow = computed.areNumbers()
-                || (allowsStrings
-                        && (computed.rows().form() instanceof RowForm.Struct
-                                || computed.rows().form() instanceof RowForm.Elements));
+                || ((form instanceof RowForm.Struct || form instanceof RowForm.Elements)
+                        && (encodesStrings || FunctionKey.of(function).isEmpty()));
         this.evaluator = new FunctionEvaluator(rows.records(), function, computed);
-        this.computed = computed;
+        this.results = computed.rows().on(form);
         this.conditions = conditions;
-        this.steps = rows.steps().isEmpty()
+        this.steps = rows.steps().isEmpty() && presence < 0
                 ? List.of()
                 : List.of(RowWork.Step.selecting(
-                        rows.columns().length + computed.types().size(), computed.rows()));
+                        rows.columns().length + computed.types().size(), results));
     }
 
     /** Returns the step for rows like these; empty if a different order of calls could be observed. */
     static Optional<ComputedStep> of(
-            ColumnRows rows, SerializableFunction<Object, Object> function, boolean allowsStrings) {
+            ColumnRows rows, SerializableFunction<Object, Object> function, boolean encodesStrings) {
         if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
         }
+        List<LongAccumulator> accumulators = DeferredAdds.accumulatorsOf(function);
+        SerializableFunction<Object, Object> deferring = DeferredAdds.around(function, accumulators);
         return rows.records()
-                .computed(function, rows.columns().length)
+                .computed(deferring, rows.columns().length)
                 .flatMap(computed -> RowFilter.of(rows)
-                        .map(conditions -> new ComputedStep(rows, function, computed, conditions, allowsStrings)));
+                        .map(conditions ->
+                                new ComputedStep(rows, deferring, computed, conditions, accumulators, encodesStrings)));
     }
 
     /**
@@ -68,7 +104,6 @@ final class ComputedStep {
         if (rows.size() > Batch.MAX_ROWS) {
             return null;
         }
-        int count;
         try {
             count = conditions.find(rows, 0, rows.size(), positions);
         } catch (FailedRowException e) {
@@ -81,12 +116,26 @@ final class ComputedStep {
         if (!steps.isEmpty()) {
             long[] met = passed.open(rows.end());
             Arrays.fill(met, 0, rows.end(), 0);
+            long[] present = presence < 0 ? null : columns[presence].words(rows.end());
             for (int row = 0; row < count; row++) {
-                met[positions[row]] = 1;
+                met[positions[row]] = present == null ? 1 : present[positions[row]];
             }
             columns = Arrays.copyOf(columns, columns.length + 1);
             columns[columns.length - 1] = passed;
         }
-        return rows.with(columns, steps, computed.rows());
+        return rows.with(columns, steps, results);
+    }
+
+    /** Updates the accumulators for the first rows of the last result, which a sink has consumed. */
+    void commit(ColumnRows mapped, int consumed) {
+        int end = mapped.place(consumed);
+        for (Addition addition : additions) {
+            long[] amounts = mapped.columns()[addition.column()].words(mapped.end());
+            long sum = 0;
+            for (int i = 0; i < count && positions[i] < end; i++) {
+                sum += amounts[positions[i]];
+            }
+            addition.accumulator().add(sum);
+        }
     }
 }

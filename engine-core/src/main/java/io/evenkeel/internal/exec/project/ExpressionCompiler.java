@@ -80,6 +80,7 @@ final class ExpressionCompiler {
         form = form != null ? form : StringEquality.compile(this, expression);
         form = form != null ? form : RegexMatches.compile(this, expression);
         form = form != null ? form : Replacement.compile(this, expression);
+        form = form != null ? form : IntegerStrings.compile(this, expression);
         if (form != null) {
             compiled.put(expression, form);
         }

@@ -27,8 +27,10 @@ final class FunctionEvaluator {
         if (records.reads().rules().eliminatesCalls()) {
             MemoizedColumns.of(records.form(), computed, this::call).ifPresent(shortcuts::add);
             if (VectorizedFunction.paysToStore(records.form(), function, computed)) {
-                shortcuts.add(VectorizedFunction.of(
-                        records.form(), function, computed.rows().form(), computed.firstColumn()));
+                VectorizedFunction vectorized = VectorizedFunction.of(
+                        records.form(), function, computed.rows().form(), computed.firstColumn());
+                vectorized.fallBackTo(this::call);
+                shortcuts.add(vectorized);
             }
         }
     }

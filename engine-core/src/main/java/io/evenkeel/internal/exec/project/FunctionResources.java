@@ -11,7 +11,7 @@ import java.util.Map;
 final class FunctionResources {
     private static final int MAX_REGISTERS = 512;
 
-    /** The table and the results of a memo take about as much memory as this many registers. */
+    /** The table and the results of a memo count as this many registers, unless it covers a large lookup table. */
     private static final int MEMO_REGISTERS = 24;
 
     /** Receives the constant strings. */
@@ -19,6 +19,8 @@ final class FunctionResources {
 
     /** The matches in the current batch, by their string, pattern and mode. */
     final Map<List<Value>, RegexMatches> matches = new HashMap<>();
+
+    final DeclinedRows declined = new DeclinedRows();
 
     private BitSet distinct = new BitSet();
     private int registers;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
@@ -16,9 +17,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +69,9 @@ final class MemoizedCall {
                     .max()
                     .orElse(0);
         }
-        Object constant = value instanceof Value.Captured captured ? captured.object() : null;
-        return constant instanceof Map<?, ?> map ? map.size() : constant instanceof Collection<?> all ? all.size() : 0;
+        return value instanceof Value.Captured constant
+                ? LookupTable.keysOf(constant.object()).size()
+                : 0;
     }
 
     /** Returns the columns of the batch that the calls read without a kernel in between. */

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoizedStep implements VectorProgram.Step {
     private final ColumnFunction kernel;
+    private final DeclinedRows declined;
     private final int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
     private @Nullable MemoizedColumns memo;
 
-    private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel) {
+    private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel, DeclinedRows declined) {
         this.kernel = kernel;
+        this.declined = declined;
         this.memo = memo;
     }
 
@@ -32,13 +34,15 @@ final class MemoizedStep implements VectorProgram.Step {
                 .toList();
         MemoizedColumns memo =
                 compiler.resources.tryReserveMemo() ? MemoizedColumns.ofValues(inputs, List.of(type), kernel) : null;
-        return new Column(compiler.program.add(new MemoizedStep(memo, kernel)), type);
+        return new Column(compiler.program.add(new MemoizedStep(memo, kernel, compiler.resources.declined)), type);
     }
 
     @Override
     public Vector run(Vector[] registers, int count) {
+        long version = declined.version();
         Vector[] known = memo == null ? null : memo.compute(registers, count, allRows, count);
-        if (known != null) {
+        // The memo would return the placeholder of a declined row for all equal ones.
+        if (known != null && declined.version() == version) {
             return known[0];
         }
         memo = null;

@@ -17,6 +17,7 @@ final class MergedResults {
     private final Vector[] merged;
     private final UnitedDictionary united = new UnitedDictionary();
     private int filled;
+    private boolean overlaps;
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private int prefetched;
@@ -30,12 +31,27 @@ final class MergedResults {
     void clear() {
         parts.clear();
         filled = 0;
+        overlaps = false;
     }
 
     /** Adds the columns of only the rows at some positions. */
     void add(Vector[] columns, int[] positions, int count) {
         parts.add(new Part(columns, positions, count));
         filled += count;
+    }
+
+    /** Adds the rows at some positions of whole columns, in place of any earlier results for them. */
+    void replace(Vector[] columns, int[] positions) {
+        Vector[] picked = new Vector[columns.length];
+        for (int column = 0; column < picked.length; column++) {
+            picked[column] = new Vector();
+            picked[column].pick(columns[column], positions, 0, positions.length);
+            picked[column].settle(positions.length);
+            NotVectorizableException.unless(types.get(column) == String.class
+                    || picked[column].dictionary().size() == 1);
+        }
+        add(picked, positions, positions.length);
+        overlaps = true;
     }
 
     /** Returns the columns of all rows. A row without a result has words that are valid, but meaningless. */
@@ -60,7 +76,7 @@ final class MergedResults {
 
     private long[] open(Vector into, int rows) {
         long[] words = into.open(rows);
-        Arrays.fill(words, 0, filled < rows ? rows : 0, 0);
+        Arrays.fill(words, 0, filled < rows || overlaps ? rows : 0, 0);
         return words;
     }
 

@@ -10,10 +10,10 @@ import java.util.Optional;
 public record PairProjection(RowFilter filter, RowProjection key, RowProjection value) {
 
     @SuppressWarnings("NullAway") // keys may be null
-    static final SerializableFunction<Object, Object> KEY = pair -> ((Pair<?, ?>) pair).key();
+    public static final SerializableFunction<Object, Object> KEY = pair -> ((Pair<?, ?>) pair).key();
 
     @SuppressWarnings("NullAway") // values may be null
-    private static final SerializableFunction<Object, Object> VALUE = pair -> ((Pair<?, ?>) pair).value();
+    public static final SerializableFunction<Object, Object> VALUE = pair -> ((Pair<?, ?>) pair).value();
 
     /** Returns the projection for rows like these; empty if they have to be passed on one at a time. */
     public static Optional<PairProjection> of(ColumnRows pairs) {

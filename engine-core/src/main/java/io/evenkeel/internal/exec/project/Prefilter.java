@@ -66,10 +66,7 @@ final class Prefilter {
                 || form.isNullable()) {
             return Optional.empty();
         }
-        Optional<Marker> calling = ComputedFilter.ofBroadcast(rows, filter, earlierMarks(rows));
-        if (calling.isPresent()) {
-            return Optional.of(new Prefilter(List.of(calling.get()), rows, filter));
-        }
+
         VectorizedFilter vectorized = new VectorizedFilter(LambdaAnalyzer.decision(filter, form));
         if (vectorized.isPreferred()) {
             return Optional.of(new Prefilter(List.of(vectorized), rows, filter));

@@ -6,13 +6,13 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.StepFusion;
-import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class StepSink implements ColumnSink {
 
+    private static final int MAX_COLLAPSED_STEPS = 8;
+
     private final RowWork.Step step;
     final ColumnSink next;
 
@@ -30,6 +32,13 @@ public abstract sealed class StepSink implements ColumnSink {
     private @Nullable ColumnRows last;
 
     private @Nullable ComputedStep computing;
+
+    /** Takes the computed rows. It is not the next sink if further steps are computed with this one. */
+    private ColumnSink afterComputing;
+
+    /** The {@code flatMap} that has absorbed this step and those in between. */
+    private @Nullable ColumnSink expanding;
+
     private @Nullable Prefilter prefilter;
     private @Nullable RowWiseFilter rowWiseFilter;
 
@@ -39,9 +48,6 @@ public abstract sealed class StepSink implements ColumnSink {
      */
     private boolean takesSingleRows;
 
-    /** Whether this is a filter that no loop can hold, and whose prefilter has replaced it so far. */
-    private boolean triesSelection;
-
     /** The pending steps including this one. */
     private List<RowWork.Step> after = List.of();
 
@@ -50,6 +56,7 @@ public abstract sealed class StepSink implements ColumnSink {
     private StepSink(RowWork.Step step, ColumnSink next) {
         this.step = step;
         this.next = next;
+        this.afterComputing = next;
     }
 
     /** Returns the sink with another row type. */
@@ -64,27 +71,24 @@ public abstract sealed class StepSink implements ColumnSink {
             last = columns;
             add(columns);
         }
-        ColumnRows selected = triesSelection && prefilter != null ? prefilter.apply(columns) : null;
-        if (selected != null && selected.steps().get(0).isSelection()) {
-            int taken = next.acceptAll(selected);
-            triesSelection = taken != 0;
+        if (expanding != null) {
+            return expanding.acceptAll(columns);
+        }
+        ComputedStep evaluator = computing;
+        ColumnRows computed = evaluator == null ? null : evaluator.apply(columns);
+        if (evaluator != null && computed != null) {
+            int taken = afterComputing.acceptAll(computed);
+            evaluator.commit(computed, taken < 0 ? ~taken : taken);
+            // The source passes declined rows on singly, so the function would run twice for all others too.
+            computing = taken == 0 ? null : evaluator;
             return taken;
         }
-        triesSelection = false;
+        computing = null;
         if (takesSingleRows) {
             return columns.push(this);
         } else if (rowWiseFilter != null && rowWiseFilter.isSelective()) {
             return rowWiseFilter.push(columns, next);
         }
-        ColumnRows computed = computing == null ? null : computing.apply(columns);
-        if (computed != null) {
-            int taken = next.acceptAll(computed);
-            // The source passes on singly the rows that were declined, so the function would run twice for all others
-            // too.
-            computing = taken == 0 ? null : computing;
-            return taken;
-        }
-        computing = null;
         return next.acceptAll(
                 prefilter == null ? columns.with(columns.columns(), after, given) : prefilter.apply(columns));
     }
@@ -98,12 +102,11 @@ public abstract sealed class StepSink implements ColumnSink {
                 && rows.form().beans().findAny().isPresent()
                 && !step.on(rows).isPure();
         Optional<RecordLoops> projected = function == null || rows == null ? Optional.empty() : rows.after(function);
-        // No generated loop can hold a function without a key, so its alternative is single rows.
-        boolean allowsStrings =
-                next.encodesStrings() || FunctionKey.of(step.code()).isEmpty();
-        computing = function != null && projected.isEmpty() && !endsInSingleRows()
-                ? ComputedStep.of(columns, function, allowsStrings).orElse(null)
-                : null;
+        computing = null;
+        expanding = null;
+        if (function != null && rows != null && projected.isEmpty()) {
+            planMap(columns, function);
+        }
         if (projected.isPresent()) {
             after = columns.steps();
             given = projected.get();
@@ -116,11 +119,47 @@ public abstract sealed class StepSink implements ColumnSink {
         after = new PendingSteps(StepFusion.fitting(all));
         given = function == null ? rows : null;
         boolean hasLoop = RowWork.ofSteps(after).identity().isPresent();
-        triesSelection = !hasLoop && !takesSingleRows;
-        takesSingleRows |= !hasLoop && computing == null && !columns.steps().isEmpty();
+        if (!hasLoop && condition != null) {
+            computing = ComputedStep.of(columns, CollapsedSteps.of(List.of(step)), false)
+                    .orElse(null);
+        }
+        takesSingleRows |= !hasLoop && !columns.steps().isEmpty();
         rowWiseFilter = hasLoop || takesSingleRows || condition == null
                 ? null
                 : RowWiseFilter.of(columns, condition).orElse(null);
+    }
+
+    /** Finds the fewest steps from this one on whose results fit into vectors. */
+    private void planMap(ColumnRows columns, SerializableFunction<Object, Object> function) {
+        boolean storesResults = !endsInSingleRows();
+        List<RowWork.Step> steps = new ArrayList<>(List.of(step));
+        afterComputing = next;
+        computing = storesResults
+                ? ComputedStep.of(columns, function, encodesStrings()).orElse(null)
+                : null;
+        while (computing == null && steps.size() < MAX_COLLAPSED_STEPS && afterComputing instanceof StepSink later) {
+            steps.add(later.step);
+            afterComputing = later.next;
+            if (storesResults && later instanceof Mapping) {
+                computing = ComputedStep.of(columns, CollapsedSteps.of(steps), encodesStrings())
+                        .orElse(null);
+            }
+        }
+        if (afterComputing instanceof ExpandingSink flatMap) {
+            expanding =
+                    flatMap.with(CollapsedSteps.before(steps, flatMap.expansion()), chain(steps, flatMap.calling()));
+        }
+    }
+
+    private static ColumnSink chain(List<RowWork.Step> steps, ColumnSink last) {
+        ColumnSink sink = last;
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            SerializableFunction<Object, Object> function = steps.get(i).function();
+            sink = function != null
+                    ? new Mapping(function, sink)
+                    : new Filtering(Objects.requireNonNull(steps.get(i).condition()), sink);
+        }
+        return sink;
     }
 
     @Override

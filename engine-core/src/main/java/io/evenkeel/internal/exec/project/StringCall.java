@@ -31,9 +31,11 @@ final class StringCall implements ColumnFunction {
     /** Which word of a logical type it computes. */
     private final boolean isSecondWord;
 
-    /** Null for an operator. Its kernel gets any string, and ends the evaluation by declining one. */
+    /** Null for an operator. Its kernel gets any string, and declines the row by declining that. */
     private final MemoizedCall.@Nullable Operand method;
 
+    private final DeclinedRows declined;
+    private final VectorProgram program;
     private final int strings;
     private final int first;
     private final int second;
@@ -52,6 +54,8 @@ final class StringCall implements ColumnFunction {
             ExpressionCompiler compiler, Expression call, StringKernels.Kernel kernel, boolean isSecondWord) {
         this.isSecondWord = isSecondWord;
         this.kernel = kernel;
+        this.declined = compiler.resources.declined;
+        this.program = compiler.program;
         this.strings = compiler.word(TimeParsers.parserOf(call).operands().get(0));
         this.first = integer(compiler, call.operands(), 1);
         this.second = integer(compiler, call.operands(), 2);
@@ -106,7 +110,11 @@ final class StringCall implements ColumnFunction {
             int row = positions[i];
             int id = (int) ids[row];
             int before = positions[Math.max(0, i - 1)];
-            if (i > 0 && id == ids[before] && firsts[row] == firsts[before] && seconds[row] == seconds[before]) {
+            if (i > 0
+                    && id == ids[before]
+                    && firsts[row] == firsts[before]
+                    && seconds[row] == seconds[before]
+                    && !declined.contains(program.positions()[before])) {
                 into[row] = into[before]; // as for the elements of one row after an unnest
                 continue;
             }
@@ -150,17 +158,29 @@ final class StringCall implements ColumnFunction {
     }
 
     private long call(Vector[] registers, int row, @Nullable Dictionary made) {
-        if (method == null) {
-            throw new NotVectorizableException();
-        }
-        excessCalls++;
-        Object value = method.get(registers, row);
-        if (made != null) {
+        Object value = tryCall(registers, row);
+        if (value == null) {
+            declined.add(program.positions()[row]);
+            return made == null ? 0 : made.add("");
+        } else if (made != null) {
             return made.add(value);
         }
         return LogicalType.ofValue(value)
                 .map(type -> isSecondWord ? type.second(value) : type.first(value))
                 .orElseGet(() ->
                         PrimitiveKind.of(Primitives.unbox(value.getClass())).word(value));
+    }
+
+    /** Returns null if the call fails, or its row is declined already. */
+    private @Nullable Object tryCall(Vector[] registers, int row) {
+        if (method == null || declined.contains(program.positions()[row])) {
+            return null;
+        }
+        excessCalls++;
+        try {
+            return method.get(registers, row);
+        } catch (NotVectorizableException e) {
+            return null;
+        }
     }
 }

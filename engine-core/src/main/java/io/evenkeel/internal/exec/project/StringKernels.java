@@ -62,12 +62,20 @@ final class StringKernels {
             }
             case Expression.SPLIT_COUNT + "(String,int,int)" ->
                 (bytes, start, end, first, limit) -> countParts(bytes, start, end, separator, limit);
+            case Expression.SPLIT_PART + "(String,Pattern,int,int)" -> {
+                Tokenizer parts = Tokenizer.of(call);
+                yield (bytes, start, end, first, index) -> parts.part(bytes, start, end, index);
+            }
+            case Expression.SPLIT_COUNT + "(String,Pattern,int)" -> {
+                Tokenizer parts = Tokenizer.of(call);
+                yield (bytes, start, end, first, limit) -> parts.count(bytes, start, end);
+            }
             default -> null;
         };
     }
 
     /** Returns the start of a range in the high half, and its length in the low half. */
-    private static long range(int start, int end) {
+    static long range(int start, int end) {
         return (long) start << Integer.SIZE | (end - start);
     }
 

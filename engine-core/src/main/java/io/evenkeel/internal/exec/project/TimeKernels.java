@@ -72,6 +72,18 @@ final class TimeKernels {
                         long.class);
             case "Instant.truncatedTo(Instant,ChronoUnit)" ->
                 truncated(of.get(0), (ChronoUnit) ExpressionCompiler.literal(of.get(1)));
+            case "Instant.ofEpochSecond(long)" ->
+                compiler.logical(
+                        Instant.class,
+                        program.mapWith(compiler.word(of.get(0)), 0, (seconds, unused) -> checked(seconds)),
+                        program.constant(0));
+            case "Instant.ofEpochMilli(long)" -> ofMillis(compiler.word(of.get(0)));
+            case "LocalDateTime.truncatedTo(LocalDateTime,ChronoUnit)" ->
+                truncated(words(of.get(0)), (ChronoUnit) ExpressionCompiler.literal(of.get(1)));
+            case "ChronoLocalDateTime.toInstant(LocalDateTime,ZoneId)" ->
+                compiler.logical(
+                        Instant.class, epochSeconds(of), ofWords(of.get(0), (day, nanos) -> nanos % SECOND_NANOS));
+            case "ChronoLocalDateTime.toEpochSecond(LocalDateTime,ZoneId)" -> new Column(epochSeconds(of), long.class);
             case "LocalDate.ofInstant(Instant,ZoneId)" -> date(day(localSeconds(of)));
             case "LocalDateTime.ofInstant(Instant,ZoneId)" -> localTime(localSeconds(of), words(of.get(0)));
             case "LocalDateTime.toLocalDate(LocalDateTime)" -> date(compiler.word(of.get(0)));
@@ -139,6 +151,22 @@ final class TimeKernels {
         return compiler.logical(Instant.class, ofWords(instant, start), program.constant(0));
     }
 
+    private Logical truncated(Logical localTime, ChronoUnit unit) {
+        NotVectorizableException.unless(unit.compareTo(ChronoUnit.DAYS) <= 0);
+        return compiler.logical(
+                LocalDateTime.class,
+                localTime.first(),
+                program.mapWith(
+                        localTime.second(), unit.getDuration().toNanos(), (nanos, step) -> nanos - nanos % step));
+    }
+
+    private Logical ofMillis(int epochMillis) {
+        return compiler.logical(
+                Instant.class,
+                program.map(epochMillis, epochMillis, (millis, unused) -> Math.floorDiv(millis, 1_000L)),
+                program.map(epochMillis, epochMillis, (millis, unused) -> Math.floorMod(millis, 1_000L) * 1_000_000));
+    }
+
     /** Returns the seconds from the local midnight of 1970-01-01 to an instant in a constant zone. */
     private int localSeconds(List<Value> instantAndZone) {
         int seconds = compiler.word(instantAndZone.get(0));
@@ -152,6 +180,13 @@ final class TimeKernels {
                 seconds,
                 (second, unused) -> checked(second)
                         + rules.getOffset(Instant.ofEpochSecond(second)).getTotalSeconds());
+    }
+
+    private int epochSeconds(List<Value> localTimeAndOffset) {
+        int local =
+                ofWords(localTimeAndOffset.get(0), (day, nanos) -> checked(day * DAY_SECONDS) + nanos / SECOND_NANOS);
+        ZoneOffset offset = (ZoneOffset) ExpressionCompiler.literal(localTimeAndOffset.get(1));
+        return program.mapWith(local, -offset.getTotalSeconds(), Long::sum);
     }
 
     private int day(int seconds) {

@@ -4,19 +4,22 @@ import static io.evenkeel.internal.exec.project.StringKernels.DECLINED;
 
 import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.exec.project.StringKernels.Kernel;
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.Words;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
 /**
- * The JDK's parsers of ISO 8601 on ASCII, for years of four digits and times with seconds. They decline any other
- * string. Stateless.
+ * The JDK's parsers on ASCII, for years of four digits: of ISO 8601 with seconds, and of a {@link TimeLayout}. They
+ * decline any other string. Stateless.
  */
 final class TimeParsers {
     private static final int NANO_DIGITS = 9;
@@ -29,8 +32,7 @@ final class TimeParsers {
     private static final int DATE_LENGTH = "0000-00-00".length();
     private static final int OFFSET_LENGTH = "+00:00".length();
 
-    private static final Set<String> WITH_OFFSET =
-            Set.of("OffsetDateTime.parse(String)", "ZonedDateTime.parse(String)");
+    private static final Set<String> WITH_OFFSET = Set.of("OffsetDateTime.parse", "ZonedDateTime.parse");
 
     /** One word of a parsed timestamp. */
     private enum Field {
@@ -49,20 +51,47 @@ final class TimeParsers {
     static Expression parserOf(Expression call) {
         return call.operands().size() == 1
                         && call.operands().get(0) instanceof Expression inner
-                        && WITH_OFFSET.contains(inner.signature())
+                        && WITH_OFFSET.contains(inner.name())
                 ? inner
                 : call;
     }
 
     /** Returns a kernel for each word of the result; none if the call is no such parser. */
     static List<Kernel> of(Expression call) {
+        List<Kernel> kernels = ofIso(call);
+        Expression parser = parserOf(call);
+        if (kernels.isEmpty() || parser.operands().size() == 1) {
+            return kernels;
+        } else if (parser.operands().get(1) instanceof Value.Captured constant
+                && constant.object() instanceof DateTimeFormatter formatter) {
+            return isIso(formatter, parser.type())
+                    ? kernels
+                    : TimeLayout.of(formatter, parser.type())
+                            .map(layout -> kernels.stream().map(layout::before).toList())
+                            .orElse(List.of());
+        }
+        return List.of();
+    }
+
+    private static boolean isIso(DateTimeFormatter formatter, Class<?> type) {
+        if (type == LocalDate.class) {
+            return formatter.equals(DateTimeFormatter.ISO_LOCAL_DATE) || formatter.equals(DateTimeFormatter.ISO_DATE);
+        }
+        return formatter.equals(DateTimeFormatter.ISO_DATE_TIME)
+                || formatter.equals(
+                        type == LocalDateTime.class
+                                ? DateTimeFormatter.ISO_LOCAL_DATE_TIME
+                                : DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+    }
+
+    private static List<Kernel> ofIso(Expression call) {
         Method getter = parserOf(call).equals(call) ? null : call.method();
-        return switch (getter == null ? call.signature() : getter.getName()) {
-            case "LocalDate.parse(String)" ->
+        return switch (getter == null ? call.name() : getter.getName()) {
+            case "LocalDate.parse" ->
                 List.of((bytes, start, end, first, second) ->
                         end - start == DATE_LENGTH ? epochDay(bytes, start) : DECLINED);
-            case "LocalDateTime.parse(String)" -> kernels(false, Field.EPOCH_DAY, Field.NANO_OF_DAY);
-            case "Instant.parse(String)", "toInstant" -> kernels(true, Field.EPOCH_SECOND, Field.NANO_OF_SECOND);
+            case "LocalDateTime.parse" -> kernels(false, Field.EPOCH_DAY, Field.NANO_OF_DAY);
+            case "Instant.parse", "toInstant" -> kernels(true, Field.EPOCH_SECOND, Field.NANO_OF_SECOND);
             case "toLocalDateTime" -> kernels(true, Field.EPOCH_DAY, Field.NANO_OF_DAY);
             case "toLocalDate" -> kernels(true, Field.EPOCH_DAY);
             case "toEpochSecond" -> kernels(true, Field.EPOCH_SECOND);

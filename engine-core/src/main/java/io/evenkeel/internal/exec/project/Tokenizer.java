@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import java.util.List;
@@ -24,7 +26,7 @@ final class Tokenizer {
     /** The end of each part of the current string, as if the pattern matched no runs. */
     private final int[] ends = new int[Batch.MAX_ROWS + 1];
 
-    /** @param limit 0 to remove the empty strings at the end, or negative */
+    /** @param limit 0 to remove the empty strings at the end; not positive for {@link #split} */
     Tokenizer(Pattern pattern, int limit) {
         this.pattern = pattern;
         this.limit = limit;
@@ -36,6 +38,13 @@ final class Tokenizer {
             runs |= pattern.matcher(character.repeat(2)).matches();
         }
         this.matchesRuns = runs;
+    }
+
+    /** Returns the instance for an operation on a split, whose last operand is the limit. */
+    static Tokenizer of(Value.Expression call) {
+        List<Value> operands = call.operands();
+        return new Tokenizer((Pattern) ExpressionCompiler.literal(operands.get(1)), (int)
+                ExpressionCompiler.literal(operands.get(operands.size() - 1)));
     }
 
     boolean isFor(Pattern other, int otherLimit) {
@@ -53,10 +62,7 @@ final class Tokenizer {
         }
         byte[] bytes = strings.array();
         int start = strings.start(id);
-        int end = strings.start(id + 1);
-        while (limit == 0 && end > start && isSeparator[bytes[end - 1] & 0xFF] != 0) {
-            end--;
-        }
+        int end = trimmedEnd(bytes, start, strings.start(id + 1));
         int count = end == start && strings.length(id) > 0 ? 0 : findEnds(bytes, start, end, max);
         for (int part = 0; part < count && count <= max; part++) {
             if (ends[part] > start || !matchesRuns || part == 0 || part == count - 1) {
@@ -76,5 +82,59 @@ final class Tokenizer {
         }
         ends[found] = end;
         return found + 1;
+    }
+
+    /** Returns the range of one part as a {@link StringKernels.Kernel} does, and declines if there is no such part. */
+    long part(byte[] bytes, int start, int end, int index) {
+        int from = start;
+        for (int skipped = 0; skipped < index && from <= end; skipped++) {
+            from = nextPart(bytes, from, end);
+        }
+        if (index < 0
+                || from > end
+                || (limit > 0 && index >= limit)
+                || (limit == 0 && end > start && skip(1, bytes, from, end) == end)
+                || !takes(bytes, start, end)) {
+            return StringKernels.DECLINED;
+        }
+        return StringKernels.range(from, limit > 0 && index == limit - 1 ? end : skip(0, bytes, from, end));
+    }
+
+    /** Returns the number of parts in the same way. */
+    long count(byte[] bytes, int start, int end) {
+        int last = trimmedEnd(bytes, start, end);
+        int parts = 0;
+        for (int from = start; from <= last && (last > start || end == start); parts++) {
+            from = nextPart(bytes, from, last);
+        }
+        return !takes(bytes, start, end) ? StringKernels.DECLINED : limit > 0 ? Math.min(parts, limit) : parts;
+    }
+
+    private boolean takes(byte[] bytes, int start, int end) {
+        return takesAnyString || Utf8Strings.isAscii(bytes, start, end);
+    }
+
+    /** Returns the end of a string without the empty parts that the limit removes. */
+    private int trimmedEnd(byte[] bytes, int start, int end) {
+        int last = end;
+        while (limit == 0 && last > start && isSeparator[bytes[last - 1] & 0xFF] != 0) {
+            last--;
+        }
+        return last;
+    }
+
+    /** Returns the start of the part after one, which is beyond the end if there is none. */
+    private int nextPart(byte[] bytes, int from, int end) {
+        int after = skip(0, bytes, from, end) + 1;
+        return matchesRuns ? skip(1, bytes, after, end) : after;
+    }
+
+    /** Skips the bytes with one value of {@link #isSeparator}. */
+    private int skip(int kind, byte[] bytes, int from, int end) {
+        int at = from;
+        while (at < end && isSeparator[bytes[at] & 0xFF] == kind) {
+            at++;
+        }
+        return at;
     }
 }

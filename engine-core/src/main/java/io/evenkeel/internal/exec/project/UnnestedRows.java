@@ -28,6 +28,7 @@ public final class UnnestedRows {
     private final ElementPairs elements;
     private final RowForm elementForm;
     private final VectorizedFunction function;
+    private final RejectingCalls calls;
     private final RecordLoops results;
 
     /** Selects the pairs that have a result, by the first column. */
@@ -41,7 +42,10 @@ public final class UnnestedRows {
     private boolean selects;
 
     private UnnestedRows(
-            ColumnRows rows, ElementPairs elements, SerializableFunction<?, ?> expansion, RowForm resultForm) {
+            ColumnRows rows,
+            ElementPairs elements,
+            SerializableFunction<Object, Object> expansion,
+            RowForm resultForm) {
         this.elements = elements;
         this.elementForm = elements.elementForm();
         RowForm both = Struct.pair(rows.records().form(), elementForm.moved(rows.columns().length));
@@ -50,6 +54,11 @@ public final class UnnestedRows {
                 answers -> LambdaAnalyzer.trace(expansion, both, elements.traversed(), answers),
                 Struct.pair(new Column(0, int.class), resultForm),
                 0);
+        this.calls = new RejectingCalls(
+                rows.records().assembler(), expansion, resultForm.columns().length());
+        if (elements instanceof SinglePairs) {
+            function.fallBackTo(calls);
+        }
         this.results = rows.records().on(resultForm);
         this.selection = new PendingSteps(List.of(RowWork.Step.selecting(0, results)));
         this.pairs = new Vector[rows.columns().length + elementForm.columns().length()];
@@ -58,7 +67,7 @@ public final class UnnestedRows {
 
     /** Returns the evaluator for results like an example; empty unless they are single values or records of such. */
     public static Optional<UnnestedRows> of(
-            ColumnRows rows, ElementPairs elements, SerializableFunction<?, ?> expansion, Object example) {
+            ColumnRows rows, ElementPairs elements, SerializableFunction<Object, Object> expansion, Object example) {
         return Optional.ofNullable(formOf(Object.class, example, new AtomicInteger(1), 0))
                 .map(form -> new UnnestedRows(rows, elements, expansion, form));
     }
@@ -106,6 +115,7 @@ public final class UnnestedRows {
                             : into -> elements.load(number - width, into));
         }
         Vector[] columns = function.compute(pairs, size, allPairs, size);
+        calls.finish(columns != null);
         if (columns == null) {
             return null;
         }

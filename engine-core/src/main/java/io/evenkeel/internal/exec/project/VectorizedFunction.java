@@ -10,17 +10,19 @@ import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a function on vectors, without calling it and without creating objects. Its branches split the rows of a
- * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows. A path is {@linkplain
- * LambdaAnalyzer#trace traced} and compiled when the first row takes it, which also proves that it is pure.
+ * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows. A path is
+ * {@linkplain LambdaAnalyzer#trace traced} and compiled when the first row takes it, which also proves that it is pure.
  *
- * <p>It gives up if a row takes a path that is not understood, or an operation would throw or overflow. The function is then
- * called, which defines the result and reports any failure. Confined to the task's thread.
+ * <p>It gives up if an operation would throw or overflow, or a row takes a path that is not understood. The function is
+ * then called, which defines the result and reports any failure. With a {@linkplain #fallBackTo fallback}, it is called
+ * for only the {@link DeclinedRows} while those are few. Confined to the task's thread.
  */
 final class VectorizedFunction implements ColumnFunction {
     /** Bounds the time of the analysis. */
@@ -37,6 +39,7 @@ final class VectorizedFunction implements ColumnFunction {
     private final MergedResults results;
     private @Nullable Node root;
     private int paths;
+    private @Nullable ColumnFunction fallback;
 
     /**
      * @param tracer returns the path of rows of the form, given the answers to its first tests
@@ -83,14 +86,30 @@ final class VectorizedFunction implements ColumnFunction {
                         || !computed.types().stream().allMatch(Class::isPrimitive));
     }
 
+    /** Sets what computes the declined rows. */
+    void fallBackTo(ColumnFunction calls) {
+        fallback = calls;
+    }
+
     @Override
     public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count) {
         try {
             results.clear();
+            if (fallback != null) {
+                resources.declined.allow(count);
+            }
             resources.matches.values().forEach(RegexMatches::clear);
             if (count > 0) {
                 root = root == null ? new Node(List.of(), trace(List.of())) : root;
                 root.evaluate(columns, positions, count);
+            }
+            int[] declined = resources.declined.toArray();
+            if (declined.length > 0) {
+                Vector[] called = Objects.requireNonNull(fallback).compute(columns, rows, declined, declined.length);
+                if (called == null) {
+                    return null;
+                }
+                results.replace(called, declined);
             }
             return results.merge(rows);
         } catch (NotVectorizableException | ArithmeticException e) {
@@ -120,11 +139,20 @@ final class VectorizedFunction implements ColumnFunction {
         private @Nullable BranchProgram branch;
         private @Nullable Node ifTrue;
         private @Nullable Node ifFalse;
+        private boolean isDeclined;
 
         Node(List<Boolean> answers, Trace trace) {
 
             this.answers = answers;
             this.trace = trace;
+            try {
+                compile();
+            } catch (NotVectorizableException e) {
+                isDeclined = true;
+            }
+        }
+
+        private void compile() {
             ExpressionCompiler compiler = new ExpressionCompiler(form, resources);
             if (answers.size() >= trace.tests().size()) {
                 result = new ResultProgram(compiler, trace, resultForm, firstColumn, width);
@@ -138,19 +166,36 @@ final class VectorizedFunction implements ColumnFunction {
 
         void evaluate(Vector[] columns, int[] positions, int count) {
             BranchProgram test = branch;
-            if (result != null) {
+            if (isDeclined) {
+                for (int i = 0; i < count; i++) {
+                    resources.declined.add(positions[i]);
+                }
+            } else if (result != null) {
                 results.add(result.run(columns, positions, count), positions, count);
             } else if (test == null) {
 
                 next(true).evaluate(columns, positions, count);
             } else {
+                long version = resources.declined.version();
                 int holding = test.split(columns, positions, count);
                 if (holding == 0 || holding == count) {
-                    next(holding > 0).evaluate(columns, positions, count);
+                    descend(holding > 0, columns, positions, count, version);
                 } else {
-                    next(true).evaluate(columns, test.positions(true), holding);
-                    next(false).evaluate(columns, test.positions(false), count - holding);
+                    descend(true, columns, test.positions(true), holding, version);
+                    descend(false, columns, test.positions(false), count - holding, version);
                 }
+            }
+        }
+
+        /** Leaves out the rows that were declined since a version, whose answers are meaningless. */
+        private void descend(boolean answer, Vector[] columns, int[] positions, int count, long version) {
+            if (resources.declined.version() == version) {
+                next(answer).evaluate(columns, positions, count);
+                return;
+            }
+            int[] others = resources.declined.others(positions, count);
+            if (others.length > 0) {
+                next(answer).evaluate(columns, others, others.length);
             }
         }
 

@@ -238,7 +238,7 @@ final class VectorizedFilterTest {
         List<SerializablePredicate<Item>> filters = List.of(
                 item -> item.whole() > 1 && item.whole() % 2 == 0,
                 item -> item.whole() % 2 == 0 && item.real() > 1,
-                item -> item.whole() > 1 && item.name().split("b+", -1).length == 2,
+                item -> item.whole() > 1 && item.name().split("bb?", -1).length == 2,
                 item -> item.whole() < 0 && new BigDecimal("2.5").equals(item.amount()));
         for (SerializablePredicate<Item> filter : filters) {
             FilteredRows result = FilteredRows.checked(items, filter);

@@ -33,6 +33,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -48,6 +49,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway") // components may be null
 final class VectorizedFunctionTest {
     private static final BigDecimal RATE = new BigDecimal("0.19");
+    private static final Comparator<Version> NEWEST = Comparator.comparingInt(
+                    (Version version) -> (int) version.id() % 2)
+            .reversed()
+            .thenComparingLong(Version::id);
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
     enum Size {
@@ -190,6 +195,16 @@ final class VectorizedFunctionTest {
                         Math.floor(sale.weight()) + 2 * Math.ceil(sale.weight()), Math.log(Math.sqrt(sale.weight()))),
                 sale -> Pair.of(Math.min(sale.weight(), 0.0), Math.max(sale.weight(), -0.0)),
                 sale -> sale.old().rank() == null ? -1L : sale.old().rank() + 1L));
+    }
+
+    @Test
+    void comparatorsAreFollowed() {
+        assertVectorized(List.of(
+                sale -> sale.changed() == null || NEWEST.compare(sale.old(), sale.changed()) > 0
+                        ? sale.old().id()
+                        : sale.changed().id(),
+                sale -> Comparator.comparing((BigDecimal amount) -> amount.abs(), Comparator.reverseOrder())
+                        .compare(sale.price(), net(sale))));
     }
 
     private static Duration age(Sale sale) {

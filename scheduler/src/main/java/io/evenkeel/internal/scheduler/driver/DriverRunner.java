@@ -74,7 +74,7 @@ public abstract class DriverRunner implements PlanRunner {
     private final EventBus events;
     private final CodecRegistry codecs;
     private final Map<ExecutorId, ExecutorHandle> executors = new ConcurrentHashMap<>();
-    private final StageBytes stages = new StageBytes();
+    private final StageBytes stages;
     private final ExecutorBlocks blocks = new ExecutorBlocks();
     private final DriverBroadcasts broadcasts;
     private final DecidedReads readings;
@@ -106,6 +106,7 @@ public abstract class DriverRunner implements PlanRunner {
         this.configuration = configuration;
         this.events = events;
         this.broadcasts = new DriverBroadcasts(configuration);
+        this.stages = new StageBytes(loader);
         this.codecs = new CodecRegistry(loader, CodecSettings.from(configuration));
         this.usesAuxiliaryStages = rules.usesAuxiliaryStages();
         this.planner = newPlanner();

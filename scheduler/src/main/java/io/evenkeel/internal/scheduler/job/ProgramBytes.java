@@ -27,7 +27,7 @@ final class ProgramBytes {
     private final List<Accumulator> accumulators = new ArrayList<>();
 
     /** @param partitions how many the stage has */
-    ProgramBytes(StageProgram program, int partitions) {
+    ProgramBytes(StageProgram program, int partitions, ClassLoader loader) {
         this.partitions = Math.max(1, partitions);
         Set<Accumulator> known = Collections.newSetFromMap(new IdentityHashMap<>());
         int count = mostParts(program);
@@ -37,7 +37,7 @@ final class ProgramBytes {
         }
         for (int part = 0; part < count; part++) {
             StageProgram some = count == 1 ? program : program.part(first(part, count), first(part + 1, count));
-            parts.add(JavaBytes.write(some, accumulator -> {
+            parts.add(JavaBytes.writeProgram(some, loader, accumulator -> {
                 if (known.add(accumulator)) {
                     accumulators.add(accumulator);
                 }

@@ -32,6 +32,13 @@ public final class StageBytes {
 
     private final Map<StageId, Entry> entries = new HashMap<>();
 
+    private final ClassLoader loader;
+
+    /** @param loader finds the application's classes */
+    public StageBytes(ClassLoader loader) {
+        this.loader = loader;
+    }
+
     /** Adds a stage, unless it is already known. */
     public void add(PlannedStage stage) {
         StageId id = stage.spec().id();
@@ -41,7 +48,7 @@ public final class StageBytes {
             }
         }
         StageProgram program = stage.program();
-        ProgramBytes bytes = new ProgramBytes(program, stage.spec().tasks());
+        ProgramBytes bytes = new ProgramBytes(program, stage.spec().tasks(), loader);
         Entry entry = new Entry(stage.spec().name(), stage.spec().tasks(), program, bytes, program.stackBytes());
         synchronized (this) {
             entries.putIfAbsent(id, entry);

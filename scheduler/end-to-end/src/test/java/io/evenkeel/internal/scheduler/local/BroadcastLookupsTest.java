@@ -10,6 +10,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +19,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -27,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Maps and filters that read broadcast variables keep their rows in columns. The oracle calls the same functions on the
- * driver.
+ * Maps and filters that read broadcast variables or captured tables keep their rows in columns. The oracle calls the
+ * same functions on the driver.
  */
 @SuppressWarnings("NullAway") // keys and values may be null
 class BroadcastLookupsTest {
@@ -37,7 +40,12 @@ class BroadcastLookupsTest {
 
     record Sale(int product, @Nullable String shop) {}
 
-    record Product(String category, long cents) {}
+    record Product(String category, long cents) implements Serializable {
+        @Override
+        public long cents() {
+            return 2 * cents;
+        }
+    }
 
     /** Its lookups have an effect. */
     @SuppressWarnings("serial") // never stored
@@ -95,6 +103,10 @@ class BroadcastLookupsTest {
                         .reduceByKey(Long::sum)
                         .collectAsMap())
                 .isEqualTo(expected);
+        return wasVectorized();
+    }
+
+    private boolean wasVectorized() {
         return cluster.events(EngineEvent.TaskRowsCounted.class)
                         .mapToLong(EngineEvent.TaskRowsCounted::vectorizedRows)
                         .sum()
@@ -126,6 +138,84 @@ class BroadcastLookupsTest {
                         sale -> shops.value().contains(sale.shop()),
                         sale -> names.value().getOrDefault(sale.product(), "none")))
                 .isTrue();
+    }
+
+    @Test
+    void capturedTablesAreConstantsOfEachJob() throws Exception {
+        Map<Integer, Product> products = new HashMap<>();
+        Set<String> shops = new HashSet<>(Set.of("é1"));
+        for (int size : new int[] {5, 500, 501, PRODUCTS, PRODUCTS + 1}) {
+            IntStream.range(0, size).forEach(id -> products.put(id, new Product("c" + size, id % 11)));
+            shops.add(size > PRODUCTS ? null : "é" + size % 7);
+            assertThat(countsInColumns(sale -> !shops.contains(sale.shop()), sale -> {
+                        Product product = products.get(sale.product());
+                        return product == null ? "none" : product.category() + product.cents();
+                    }))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aCapturedTableThatAnotherFunctionChangesIsNoConstant() {
+        Set<Integer> seen = new HashSet<>();
+        assertThat(sales.filter(sale -> !seen.contains(sale.product()))
+                        .map(sale -> seen.add(sale.product()))
+                        .countByValue())
+                .isEqualTo(
+                        Map.of(true, rows.stream().map(Sale::product).distinct().count()));
+        String[] last = {"none"};
+        List<String> view = Arrays.asList(last);
+        assertThat(sales.filter(sale -> view.contains("none"))
+                        .map(sale -> last[0] = "some")
+                        .countByValue())
+                .isEqualTo(Map.of("some", 1L));
+    }
+
+    private static final class Divisible implements SerializablePredicate<Sale> {
+        private final int divisor;
+
+        Divisible(int divisor) {
+            this.divisor = divisor;
+        }
+
+        @Override
+        public boolean test(Sale sale) {
+            return sale.product() % divisor == 0;
+        }
+    }
+
+    @Test
+    void capturedObjectsKeepTheirIdentity() {
+        Divisible even = new Divisible(2);
+        Divisible any = new Divisible(1);
+        Map<Divisible, String> names = new HashMap<>(Map.of(even, "even", any, "any"));
+        for (int job = 0; job < 2; job++) {
+            assertThat(sales.map(sale -> even.test(sale) ? even : any)
+                            .map(names::get)
+                            .countByValue())
+                    .containsOnlyKeys("even", "any");
+        }
+    }
+
+    @Test
+    void aCapturedTableMayReferToItself() {
+        Map<String, SerializableFunction<Integer, Integer>> rules = new HashMap<>();
+        rules.put("parity", number -> number % 2);
+        rules.put("twice", number -> 2 * rules.get("parity").apply(number));
+        assertThat(sales.map(sale -> rules.get("twice").apply(sale.product())).countByValue())
+                .containsOnlyKeys(0, 2);
+    }
+
+    @Test
+    void theKeyOfAnAggregationMayBeLookedUp() {
+        var names = table(id -> "n" + id % 5);
+        cluster.forgetEvents();
+        assertThat(sales.keyBy(sale -> names.value().getOrDefault(sale.product(), "none"))
+                        .countByKey())
+                .isEqualTo(rows.stream()
+                        .collect(Collectors.groupingBy(
+                                sale -> names.value().getOrDefault(sale.product(), "none"), Collectors.counting())));
+        assertThat(wasVectorized()).isTrue();
     }
 
     @Test

@@ -94,7 +94,7 @@ public final class SparkRunner implements PlanRunner {
     private final EventBus events;
     private final CodecRegistry codecs;
     private final StagePlanner planner;
-    private final StageBytes stages = new StageBytes();
+    private final StageBytes stages;
     private final DecidedReads readings;
     private final ShuffleWriterSelector selector;
     private final SparkSide spark;
@@ -140,6 +140,7 @@ public final class SparkRunner implements PlanRunner {
         this.ownsContext = ownsContext;
         this.configuration = configuration;
         this.events = events;
+        this.stages = new StageBytes(loader);
         this.codecs = new CodecRegistry(loader, CodecSettings.from(configuration));
         this.selector = FrameWriterFactory.withoutOutput(ShuffleSettings.from(configuration));
         this.readings = new DecidedReads(events);

@@ -1,0 +1,70 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RowWork;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Composes consecutive maps and filters into one function, like Spark's {@code CollapseProject}. A value between them
+ * that no vector can hold, such as the array of a split or an {@code Optional}, is then local to that function. It makes
+ * the same calls in the same order as the steps. Stateless.
+ */
+final class CollapsedSteps {
+    private CollapsedSteps() {}
+
+    /** A row that has passed all filters, and may itself be null. */
+    record Passed(Object row) {}
+
+    private record Pass() implements SerializableFunction<Object, Object> {
+        @Override
+        public Object apply(Object row) {
+            return new Passed(row);
+        }
+    }
+
+    private record Mapped(SerializableFunction<Object, Object> function, SerializableFunction<Object, Object> rest)
+            implements SerializableFunction<Object, Object> {
+        @Override
+        public Object apply(Object row) throws Exception {
+            return rest.apply(function.apply(row));
+        }
+    }
+
+    private record Filtered(
+            SerializablePredicate<Object> condition,
+            SerializableFunction<Object, Object> rest,
+            @Nullable Object rejected)
+            implements SerializableFunction<Object, Object> {
+        @Override
+        @SuppressWarnings("NullAway") // results may be null
+        public Object apply(Object row) throws Exception {
+            return condition.test(row) ? rest.apply(row) : rejected;
+        }
+    }
+
+    /** Returns the function whose result is {@link Passed}, or null where a filter rejects the row. */
+    static SerializableFunction<Object, Object> of(List<RowWork.Step> steps) {
+        return compose(steps, new Pass(), null);
+    }
+
+    /** Returns the function of a {@code flatMap} that includes the steps before it. */
+    static SerializableFunction<Object, Object> before(
+            List<RowWork.Step> steps, SerializableFunction<Object, Object> expansion) {
+        return compose(steps, expansion, List.of());
+    }
+
+    private static SerializableFunction<Object, Object> compose(
+            List<RowWork.Step> steps, SerializableFunction<Object, Object> last, @Nullable Object rejected) {
+        SerializableFunction<Object, Object> rest = last;
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            SerializableFunction<Object, Object> function = steps.get(i).function();
+            rest = function != null
+                    ? new Mapped(function, rest)
+                    : new Filtered(Objects.requireNonNull(steps.get(i).condition()), rest, rejected);
+        }
+        return rest;
+    }
+}

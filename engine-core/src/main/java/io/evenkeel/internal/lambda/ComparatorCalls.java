@@ -1,0 +1,158 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ClassFiles;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Models the comparators that {@link Comparator#comparing} and its like build. The bytecode of the JDK is not followed, so
+ * each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
+ */
+final class ComparatorCalls {
+    private static final Value NATURAL = new Value.Instance(Natural.class, false);
+
+    private ComparatorCalls() {}
+
+    private record Natural() implements Comparator<Object> {
+        @Override
+        @SuppressWarnings("unchecked") // it fails as the JDK's does
+        public int compare(Object left, Object right) {
+            return ((Comparable<Object>) left).compareTo(right);
+        }
+    }
+
+    private record Reversed(Comparator<Object> order) implements Comparator<Object> {
+        @Override
+        public int compare(Object one, Object other) {
+            return order.compare(other, one);
+        }
+    }
+
+    private record Then(Comparator<Object> first, Comparator<Object> second) implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            int sign = first.compare(left, right);
+            return sign != 0 ? sign : second.compare(left, right);
+        }
+    }
+
+    private record ByKey(Function<Object, Object> key, Comparator<Object> order) implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            return order.compare(key.apply(left), key.apply(right));
+        }
+    }
+
+    private record ByInt(ToIntFunction<Object> key) implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            return Integer.compare(key.applyAsInt(left), key.applyAsInt(right));
+        }
+    }
+
+    private record ByLong(ToLongFunction<Object> key) implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            return Long.compare(key.applyAsLong(left), key.applyAsLong(right));
+        }
+    }
+
+    private record ByDouble(ToDoubleFunction<Object> key) implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            return Double.compare(key.applyAsDouble(left), key.applyAsDouble(right));
+        }
+    }
+
+    /** Returns whether a value is such a comparator. */
+    static boolean isModel(Value value) {
+        return (value instanceof Value.Struct || value instanceof Value.Instance)
+                && value.type().getNestHost() == ComparatorCalls.class;
+    }
+
+    /** Interprets a factory whose arguments are all lambdas or such comparators; returns null for any other call. */
+    static @Nullable Value call(Method method, List<Value> arguments, ValueOperations values) {
+        if (method.getDeclaringClass() != Comparator.class
+                || !arguments.stream()
+                        .allMatch(value ->
+                                isModel(value) || (value instanceof Value.Closure && ClassFiles.isJdk(value.type())))) {
+            return null;
+        }
+        String name = method.getName();
+        if (!name.startsWith("thenComparing")) {
+            return create(name, arguments, values);
+        }
+        Value second = method.getParameterTypes()[0] == Comparator.class
+                ? arguments.get(1)
+                : create(name.replace("thenC", "c"), arguments.subList(1, arguments.size()), values);
+        return second == null ? null : values.struct(Then.class, List.of(arguments.get(0), second));
+    }
+
+    private static @Nullable Value create(String factory, List<Value> arguments, ValueOperations values) {
+        return switch (factory) {
+            case "naturalOrder" -> NATURAL;
+            case "reverseOrder" -> values.struct(Reversed.class, List.of(NATURAL));
+            case "reversed" -> values.struct(Reversed.class, arguments);
+            case "comparing" ->
+                values.struct(ByKey.class, arguments.size() == 2 ? arguments : List.of(arguments.get(0), NATURAL));
+            case "comparingInt" -> values.struct(ByInt.class, arguments);
+            case "comparingLong" -> values.struct(ByLong.class, arguments);
+            case "comparingDouble" -> values.struct(ByDouble.class, arguments);
+            default -> null;
+        };
+    }
+
+    /** Returns the comparator in a static final field if one expression builds it from lambdas that capture nothing; otherwise null. */
+    static @Nullable Value constant(Field field, ValueOperations values) {
+        List<AbstractInsnNode> stores = field.getType() == Comparator.class && Modifier.isFinal(field.getModifiers())
+                ? ConstantFields.stores(field)
+                : List.of();
+        return stores.size() == 1
+                ? before(
+                        Stream.iterate(stores.get(0).getPrevious(), AbstractInsnNode::getPrevious)
+                                .iterator(),
+                        field.getDeclaringClass(),
+                        values)
+                : null;
+    }
+
+    /** Reads an expression backwards. A jump target is a node of its own, and ends that. */
+    private static @Nullable Value before(Iterator<AbstractInsnNode> code, Class<?> owner, ValueOperations values) {
+        AbstractInsnNode last = code.next();
+        if (last instanceof InvokeDynamicInsnNode lambda && lambda.desc.startsWith("()")) {
+            Class<?> type = ClassFiles.methodType(lambda.desc, owner).returnType();
+            return LambdaTarget.of(lambda, owner)
+                    .map(target -> new Value.Closure(type, lambda.name + lambda.bsmArgs[0], target, List.of()))
+                    .orElse(null);
+        }
+        Method factory = last instanceof MethodInsnNode call && call.owner.equals("java/util/Comparator")
+                ? MethodResolver.resolve(Comparator.class, call.name + call.desc)
+                : null;
+        if (factory == null) {
+            return null;
+        }
+        List<Value> arguments = new ArrayList<>();
+        for (int i = Modifier.isStatic(factory.getModifiers()) ? 0 : -1; i < factory.getParameterCount(); i++) {
+            Value argument = before(code, owner, values);
+            if (argument == null) {
+                return null;
+            }
+            arguments.add(0, argument);
+        }
+        return call(factory, arguments, values);
+    }
+}
