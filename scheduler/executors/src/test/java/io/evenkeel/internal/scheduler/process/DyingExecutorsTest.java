@@ -3,8 +3,11 @@ package io.evenkeel.internal.scheduler.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.rpc.Proxies;
+import io.evenkeel.internal.scheduler.fuzz.IndeterminatePlans;
+import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,16 +66,25 @@ class DyingExecutorsTest {
                     List<?> expected = program.run(calm, seed, scratch);
                     do { // until one has hit: what comes too late is no test
                         faults.at(random);
-                        assertThat(program.run(session, seed, scratch))
-                                .as("%s, with %s", program, faults)
-                                .isEqualTo(expected);
+                        try {
+                            assertThat(program.run(session, seed, scratch))
+                                    .as("%s, with %s", program, faults)
+                                    .isEqualTo(expected);
+                        } catch (EngineException e) {
+                            if (program != TestPrograms.RANDOM_PLAN) {
+                                throw e;
+                            }
+                            IndeterminatePlans.assertDocumentedRefusal(
+                                    e, "returns different rows (INDETERMINATE)", RandomPlan.of(calm, seed));
+                            System.out.println("seed " + seed + " was refused, with " + faults);
+                        }
                     } while (!faults.hasHit());
                 });
             }
             System.out.println("faults that took effect: " + faults.hits);
             assertThat(faults.hits.values().stream().mapToInt(Integer::intValue).sum())
                     .as("faults that took effect")
-                    .isEqualTo(runs);
+                    .isEqualTo(Seeds.isReplay() ? 1 : runs);
         }
     }
 

@@ -7,6 +7,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.scheduler.fuzz.IndeterminatePlans;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.testing.Seeds;
 import java.io.File;
@@ -108,13 +109,11 @@ class LostExecutorsTest {
         }
     }
 
-    /** The output of mapPartitions on shuffled rows counts as indeterminate. Losing it may fail one run of a job. */
     private static void assertRightOrRefused(KeyedDataset<Object, Long> rows, Map<String, Integer> expected) {
         try {
             assertThat(RandomPlan.counted(rows.collect())).isEqualTo(expected);
         } catch (EngineException e) {
-            assertThat(e).hasMessageContaining("its input is indeterminate");
-            assertThat(rows.explain()).containsPattern("mapPartitions .*indeterminate");
+            IndeterminatePlans.assertDocumentedRefusal(e, "its input is indeterminate", rows);
         }
     }
 
