@@ -69,10 +69,7 @@ public record PageProgram(String text) {
                         + "}\n}\n");
         Path errors = directory.resolve("errors.txt");
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        source.toString())
+                        QuickJvm.command("-cp", System.getProperty("java.class.path"), source.toString()))
                 .directory(directory.toFile())
                 .redirectError(errors.toFile())
                 .start();

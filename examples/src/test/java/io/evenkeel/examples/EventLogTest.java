@@ -9,6 +9,7 @@ import io.evenkeel.internal.event.log.LogText;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.Json;
+import io.evenkeel.testing.QuickJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,14 +182,13 @@ class EventLogTest {
     @ValueSource(strings = {"none", "lz4", "zstd"})
     @Tag("integration")
     void aKilledProcessLeavesALogThatIsWholeUpToItsLastLine(String codec) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process process = new ProcessBuilder(QuickJvm.command(
                         "-Xmx128m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         EndlessProgram.class.getName(),
                         directory.toString(),
-                        codec)
+                        codec))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -1,5 +1,6 @@
 package io.evenkeel.kafka;
 
+import io.evenkeel.testing.QuickJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,6 +74,7 @@ final class TestBroker implements AutoCloseable {
                     broker.session.timeout.ms=4000
                     broker.heartbeat.interval.ms=500
                     log.retention.ms=-1
+                    log.cleaner.dedupe.buffer.size=4194304
                     transaction.max.timeout.ms=400000
                     """.formatted(port, controller, directory.resolve("data")));
     }
@@ -102,11 +104,8 @@ final class TestBroker implements AutoCloseable {
     }
 
     private Process java(String mainClass, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = new ArrayList<>(QuickJvm.command(
                 "-Xmx384m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Devenkeel.test.log=INFO",
                 "-cp",
                 System.getProperty("evenkeel.test.kafka", classPath()),

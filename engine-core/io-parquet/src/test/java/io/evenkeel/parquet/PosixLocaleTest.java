@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.testing.QuickJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,13 +56,8 @@ class PosixLocaleTest {
     @EnabledOnOs(OS.LINUX)
     void partitionDirectoriesAreInUtf8(@TempDir Path directory) throws Exception {
         Path table = directory.resolve("table");
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Job.class.getName(),
-                        table.toString())
+        ProcessBuilder builder = new ProcessBuilder(QuickJvm.command(
+                        "-cp", System.getProperty("java.class.path"), Job.class.getName(), table.toString()))
                 .redirectErrorStream(true);
         builder.environment().put("LC_ALL", "C");
         Process job = builder.start();

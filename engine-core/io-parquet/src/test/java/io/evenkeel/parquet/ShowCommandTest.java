@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.command.CommandStreams;
 import io.evenkeel.internal.inspect.ShowCommand;
 import io.evenkeel.record.Row;
+import io.evenkeel.testing.QuickJvm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,15 +110,13 @@ final class ShowCommandTest {
             /exit 7
             """.formatted(json);
         Path output = directory.resolve("output");
-        Process shell = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
+        Process shell = new ProcessBuilder(QuickJvm.command(
                         "-cp",
                         System.getProperty("java.class.path"),
                         "io.evenkeel.internal.launcher.Launcher",
                         "shell",
                         "--conf",
-                        "evenkeel.default.parallelism=13")
+                        "evenkeel.default.parallelism=13"))
                 .redirectInput(Path.of(file("script", script)).toFile())
                 .redirectOutput(output.toFile())
                 .redirectErrorStream(true)

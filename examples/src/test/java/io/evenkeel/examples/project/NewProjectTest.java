@@ -3,6 +3,7 @@ package io.evenkeel.examples.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.command.CommandStreams;
+import io.evenkeel.testing.QuickJvm;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -51,16 +52,17 @@ class NewProjectTest {
                                     project.resolve(source).toString()))
                     .isZero();
         }
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> countries =
-                countries(StartedProcess.run(project, java, "-cp", classes + ":" + classPath, "com.example.Report"));
+        List<String> countries = countries(java(project, "-cp", classes + ":" + classPath, "com.example.Report"));
         assertThat(countries)
                 .hasSizeBetween(3, 5)
                 .allMatch(line -> line.matches("[A-Z][a-z]+ +\\d+ orders +\\d+\\.\\d\\d"));
-        assertThat(countries(
-                        StartedProcess.run(project, java, "-cp", classPath, "src/main/java/com/example/Report.java")))
+        assertThat(countries(java(project, "-cp", classPath, "src/main/java/com/example/Report.java")))
                 .as("its source file, run at once")
                 .isEqualTo(countries);
+    }
+
+    private static StartedProcess java(Path directory, String... arguments) throws Exception {
+        return StartedProcess.run(directory, QuickJvm.command(arguments).toArray(String[]::new));
     }
 
     /** What the program printed: the logging of these tests writes to standard output, too. */

@@ -56,9 +56,22 @@ class WorkloadsTest {
     void aRunInAProcessOfItsOwnIsMeasuredAndLeavesItsInputsOnly() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
+        // -Xmixed speeds up the training run for the class data archive, which is otherwise interpreted.
         int code = new PerfCommand()
                 .run(
-                        List.of("compare", "W8", "--runs", "2", "--heap", "256m", "--directory", directory.toString()),
+                        List.of(
+                                "compare",
+                                "W8",
+                                "--runs",
+                                "2",
+                                "--heap",
+                                "256m",
+                                "--jvm-option",
+                                "-Xmixed",
+                                "--jvm-option",
+                                "-XX:TieredStopAtLevel=1",
+                                "--directory",
+                                directory.toString()),
                         streams(out, err));
         assertThat(err.toString(StandardCharsets.UTF_8)).doesNotContain("perf:");
         assertThat(code).isZero();

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.storage.hadoop;
 
+import io.evenkeel.testing.QuickJvm;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,10 +22,7 @@ final class Jvms {
 
     static ProcessBuilder command(
             String classPath, String main, Map<String, String> properties, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC"));
+        List<String> command = new ArrayList<>(QuickJvm.command());
         properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
         command.addAll(List.of("-cp", classPath, main));
         command.addAll(arguments);

@@ -9,6 +9,7 @@ import io.evenkeel.dataset.JdbcWriter;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.QuickJvm;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,16 +222,14 @@ class JdbcRunTest extends JdbcRunFixture {
     }
 
     private Process start(TestDatabase database, Path gate) throws Exception {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        return new ProcessBuilder(QuickJvm.command(
                         "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Program.class.getName(),
                         database.name(),
                         database.url(),
-                        gate.toString())
+                        gate.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(directory.resolve("log").toFile()))
                 .start();

@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.testing.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,12 +25,8 @@ class LeftBehindTest {
 
     @Test
     void nothingOutlivesAKilledDriver() throws Exception {
-        Process driver = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LeftBehind.class.getName(),
-                        directory.toString())
+        Process driver = new ProcessBuilder(QuickJvm.command(
+                        "-cp", System.getProperty("java.class.path"), LeftBehind.class.getName(), directory.toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         List<ProcessHandle> executors = new ArrayList<>();

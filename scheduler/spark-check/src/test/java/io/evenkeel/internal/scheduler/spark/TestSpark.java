@@ -8,6 +8,7 @@ import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunnerFactory;
+import io.evenkeel.testing.QuickJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class TestSpark {
                 .setMaster("local-cluster[" + executors + ",1,1024]")
                 .set("spark.executor.memory", "512m")
                 .set("spark.executor.extraClassPath", classPath)
-                .set("spark.executor.extraJavaOptions", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
+                .set("spark.executor.extraJavaOptions", String.join(" ", QuickJvm.OPTIONS))
                 .set("spark.scheduler.minRegisteredResourcesRatio", "1.0")
                 .set("spark.scheduler.maxRegisteredResourcesWaitingTime", "120s"));
     }

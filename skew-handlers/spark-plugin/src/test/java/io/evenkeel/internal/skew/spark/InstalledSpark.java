@@ -28,8 +28,8 @@ public record InstalledSpark(Path home, String scala) {
     private static final long MINUTES = 60;
 
     /** These programs run for too short a time to profit from the C2 compiler. */
-    private static final List<String> QUICK_JVM =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
+    private static final List<String> QUICK_JVM = List.of(
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m", "-XX:MetaspaceSize=256m");
 
     private static final String PYTHON = System.getProperty("evenkeel.test.python", "python3");
 

@@ -23,6 +23,7 @@ class SkewedJobTest {
         List<String> flags = new ArrayList<>(InstalledSpark.plugin());
         flags.addAll(List.of("--conf", "spark.evenkeel.reports=" + reports));
         flags.addAll(List.of("--conf", "spark.sql.autoBroadcastJoinThreshold=-1"));
+        flags.addAll(List.of("--conf", "spark.sql.shuffle.partitions=20"));
 
         InstalledSpark.Run run = spark.submit(SkewedJoin.class, flags, List.of(), directory);
 
