@@ -637,6 +637,8 @@
       </modules>
       <properties>
         <test.groups>integration</test.groups>
+        <!-- As in bin/evenkeel, loading classes causes no full collections, and Netty does not load the flight recorder. -->
+        <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Dio.netty.jfr.enabled=false</test.jit>
         <!-- Each fork would start its own server. -->
         <test.forks>1</test.forks>
         <test.excludedGroups>${test.longGroups}</test.excludedGroups>
@@ -669,6 +671,20 @@
       </activation>
       <modules>
         <module>scheduler/spark-runs</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- The comparisons with other engines have scaled tests too. -->
+      <id>scaled</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>scaled</value>
+        </property>
+      </activation>
+      <modules>
+        <module>perf</module>
+        <module>perf/peers</module>
       </modules>
     </profile>
     <profile>

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.format.json.JsonObjects;
 import io.evenkeel.kafka.JoiningProgram.Named;
+import io.evenkeel.testing.QuickJvm;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,8 +51,9 @@ class KilledProgramsTest {
     }
 
     @Test
+    @Tag("scaled")
     void eachResultIsThereOnce() {
-        runs("eachResultIsThereOnce", 2);
+        runs("eachResultIsThereOnce", Scale.of(1, 2));
     }
 
     @Test
@@ -146,11 +149,8 @@ class KilledProgramsTest {
     /** Starts the program, and ends it or the broker where it stands still. */
     private void endAt(StopPoint point, boolean isBroker, JoiningProgram program) throws Exception {
         Path log = Files.createTempFile(scratch, "program", ".log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process process = new ProcessBuilder(QuickJvm.command(
                         "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         TestBroker.classPath(),
                         JoiningProgram.class.getName(),
@@ -159,7 +159,7 @@ class KilledProgramsTest {
                         program.countries().toString(),
                         program.output(),
                         program.point(),
-                        Files.createTempDirectory(scratch, "local").toString())
+                        Files.createTempDirectory(scratch, "local").toString()))
                 .redirectError(log.toFile())
                 .start();
         try (BufferedReader out = process.inputReader()) {

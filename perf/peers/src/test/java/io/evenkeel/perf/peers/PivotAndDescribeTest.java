@@ -10,22 +10,26 @@ import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import io.evenkeel.testing.Scale;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares pivot, unpivot and describe with DuckDB, on random tables with nulls, ties and empty cells. */
 @Tag("integration")
@@ -40,7 +44,8 @@ class PivotAndDescribeTest {
             .with("price", ColumnType.decimal(9, 2))
             .with("weight", ColumnType.DOUBLE);
 
-    private static final ConnectionFactory DUCKDB = () -> DriverManager.getConnection("jdbc:duckdb:");
+    private static final String URL = "jdbc:duckdb:memory:pivot";
+    private static final ConnectionFactory DUCKDB = () -> DriverManager.getConnection(URL);
 
     private final EngineSession session =
             EngineSession.builder().master("local[2]").build();
@@ -48,13 +53,26 @@ class PivotAndDescribeTest {
     @TempDir
     Path directory;
 
+    /** Keeps the database open, which each query would otherwise start again. */
+    private final Connection database;
+
+    PivotAndDescribeTest() throws SQLException {
+        database = DriverManager.getConnection(URL);
+    }
+
     @AfterAll
-    void close() {
+    void close() throws SQLException {
         session.close();
+        database.close();
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Scale.of(2, 6));
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
+    @Tag("scaled")
     void randomTables(long seed) {
         String path = directory.resolve("sales" + seed).toString();
         ParquetFiles.write(session.of(randomSales(new Random(seed))), path).saveRecords();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.testing.Scale;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that are told to end by a signal while a function does not listen to interrupts. */
 @Timeout(180)
@@ -144,15 +146,21 @@ final class SignalsTest {
         }
     }
 
+    /** The first four have each signal and each kind of function. */
+    static Stream<Arguments> signals() {
+        return Stream.of(
+                        Arguments.of("INT", Deaf.COMPUTES),
+                        Arguments.of("INT", Deaf.WAITS_FOR_A_LOCK),
+                        Arguments.of("TERM", Deaf.READS),
+                        Arguments.of("TERM", Deaf.SWALLOWS_INTERRUPTS),
+                        Arguments.of("TERM", Deaf.COMPUTES),
+                        Arguments.of("INT", Deaf.SWALLOWS_INTERRUPTS))
+                .limit(Scale.of(4, 6));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "INT, COMPUTES",
-        "TERM, COMPUTES",
-        "INT, WAITS_FOR_A_LOCK",
-        "TERM, READS",
-        "INT, SWALLOWS_INTERRUPTS",
-        "TERM, SWALLOWS_INTERRUPTS"
-    })
+    @MethodSource("signals")
+    @Tag("scaled")
     void theyEndSoonAndLeaveNothing(String signal, Deaf deaf) throws Exception {
         Path started = directory.resolve("started");
         try (ForkedProgram program =

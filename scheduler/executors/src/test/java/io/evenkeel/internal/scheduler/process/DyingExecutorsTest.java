@@ -8,6 +8,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.rpc.Proxies;
 import io.evenkeel.internal.scheduler.fuzz.IndeterminatePlans;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,9 +32,11 @@ class DyingExecutorsTest {
     @TempDir
     private Path scratch;
 
+    /** The first five seeds kill an executor, stop one and fill the disk. */
     @Test
+    @Tag("scaled")
     void inAFewRuns() throws IOException {
-        run("inAFewRuns", 9);
+        run("inAFewRuns", Scale.of(5, 9));
     }
 
     @Test

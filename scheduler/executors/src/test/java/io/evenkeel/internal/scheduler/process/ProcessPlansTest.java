@@ -11,6 +11,7 @@ import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.SchemaRowJobs;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
@@ -28,8 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ProcessPlansTest {
 
     @Test
+    @Tag("scaled")
     void fewPlans() {
-        run("fewPlans", 15);
+        run("fewPlans", Scale.of(6, 15));
     }
 
     @Test
@@ -47,12 +49,13 @@ class ProcessPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void splitStragglers(@TempDir Path directory) throws IOException {
         ForcedSplits.check(
                 "ProcessPlansTest#splitStragglers",
                 EngineSession.builder().master("local-cluster[2,2,512]"),
                 directory,
-                15);
+                Scale.of(6, 15));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -245,8 +246,10 @@ class ProcessRunnerTest {
     }
 
     @Test
+    @Tag("scaled")
     void namesTheFunctionThatEndsTheProcess() {
-        Dataset<Long> ending = session.range(0, 10).map(row -> {
+        // Each attempt of each task with a row costs the start of an executor.
+        Dataset<Long> ending = session.range(0, Scale.of(1, 10)).map(row -> {
             System.exit(3);
             return row;
         });

@@ -8,6 +8,7 @@ import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
 import io.evenkeel.internal.scheduler.fuzz.RandomTablePlan;
 import io.evenkeel.testing.FieldJobs;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.SchemaRowJobs;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
@@ -23,8 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SparkPlansTest {
 
     @Test
+    @Tag("scaled")
     void fewPlans() {
-        run("fewPlans", 12);
+        run("fewPlans", Scale.of(5, 12));
     }
 
     @Test
@@ -34,8 +36,9 @@ class SparkPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void fewPlansOnTables() {
-        runOnTables("fewPlansOnTables", 5);
+        runOnTables("fewPlansOnTables", Scale.of(2, 5));
     }
 
     @Test
@@ -70,9 +73,11 @@ class SparkPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void splitStragglers(@TempDir Path directory) throws IOException {
         try (JavaSparkContext context = TestSpark.context(new SparkConf(false).setMaster("local[2]"))) {
-            ForcedSplits.check("SparkPlansTest#splitStragglers", TestSpark.sessionOn(context), directory, 15);
+            ForcedSplits.check(
+                    "SparkPlansTest#splitStragglers", TestSpark.sessionOn(context), directory, Scale.of(6, 15));
         }
     }
 

@@ -8,6 +8,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.SkewedPlan;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.SeedTest;
 import io.evenkeel.testing.Seeds;
 import java.util.Random;
@@ -25,8 +26,9 @@ import org.junit.jupiter.api.Test;
 class SparkSkewedPlansTest {
 
     @Test
+    @Tag("scaled")
     void fewPlans() {
-        run("fewPlans", 20);
+        run("fewPlans", Scale.of(8, 20));
     }
 
     @Test
