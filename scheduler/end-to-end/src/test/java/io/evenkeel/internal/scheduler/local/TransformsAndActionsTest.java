@@ -430,11 +430,18 @@ class TransformsAndActionsTest {
 
     @Test
     void cancellingAFutureCancelsItsJob() {
+        // A task that outlived the test would take a core from all later tests in this JVM.
+        Switch ended = new Switch("test ended " + UUID.randomUUID());
         CompletableFuture<Long> endless = session.of(List.of(1))
-                .<Long>flatMap(one -> () -> LongStream.iterate(0, n -> n + 1).iterator())
+                .<Long>flatMap(one -> () -> LongStream.iterate(0, n -> ended.count() == 0, n -> n + 1)
+                        .iterator())
                 .countAsync();
-        assertThat(endless.cancel(true)).isTrue();
-        assertThat(session.range(0, 10).count()).isEqualTo(10);
+        try {
+            assertThat(endless.cancel(true)).isTrue();
+            assertThat(session.range(0, 10).count()).isEqualTo(10);
+        } finally {
+            ended.next();
+        }
     }
 
     @Test
