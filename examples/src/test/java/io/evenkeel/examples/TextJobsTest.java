@@ -15,11 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.ServiceLoader;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +75,7 @@ class TextJobsTest {
     }
 
     private static Map<String, Long> count(Path input) throws IOException {
-        Map<String, Long> counts = new TreeMap<>();
+        Map<String, Long> counts = new HashMap<>();
         String text = new String(bytes(input), StandardCharsets.UTF_8);
         for (String word : text.split("[ \\t\\n\\x0B\\f\\r]+")) {
             if (!word.isEmpty()) {
@@ -86,7 +86,7 @@ class TextJobsTest {
     }
 
     private static Map<String, Long> counted(Path output) throws IOException {
-        Map<String, Long> counts = new TreeMap<>();
+        Map<String, Long> counts = new HashMap<>();
         for (Path part : parts(output)) {
             for (String line : Files.readAllLines(part)) {
                 int tab = line.indexOf('\t');

@@ -11,6 +11,7 @@ import io.evenkeel.file.Compression;
 import io.evenkeel.file.Condition;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Multisets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,12 +125,14 @@ class PartitionedOutputTest {
                 .compression(Compression.GZIP)
                 .save();
         ParquetFiles.write(rows, path("parquet")).partitionBy("dt", "country").saveRecords(Sale.class);
-        assertThat(session.csv(path("csv")).records(Sale.class).collect()).containsExactlyInAnyOrderElementsOf(sales);
-        assertThat(session.json(path("json")).records(Sale.class).collect()).containsExactlyInAnyOrderElementsOf(sales);
-        assertThat(ParquetFiles.read(session, path("parquet"))
+        assertThat(Multisets.of(session.csv(path("csv")).records(Sale.class).collect()))
+                .isEqualTo(Multisets.of(sales));
+        assertThat(Multisets.of(session.json(path("json")).records(Sale.class).collect()))
+                .isEqualTo(Multisets.of(sales));
+        assertThat(Multisets.of(ParquetFiles.read(session, path("parquet"))
                         .records(Sale.class)
-                        .collect())
-                .containsExactlyInAnyOrderElementsOf(sales);
+                        .collect()))
+                .isEqualTo(Multisets.of(sales));
         long places = sales.stream()
                 .map(sale -> sale.dt() + "/" + sale.country())
                 .distinct()

@@ -47,6 +47,7 @@ final class RowScansTest {
     private static final Schema NESTED =
             FLAT.with("tags", ColumnType.list(ColumnType.LONG)).with("point", ColumnType.struct(POINT));
     private static final Schema ALL = NESTED.with("amount", ColumnType.decimal(12, 2));
+    private static final List<Row> ALL_ROWS = rows(ALL);
 
     @TempDir
     private static Path directory;
@@ -164,7 +165,7 @@ final class RowScansTest {
     private static void checkReads(Dataset<Row> rows, String reads, SerializableFunction<Row, Object> function)
             throws Exception {
         List<Object> expected = new ArrayList<>();
-        for (Row row : rows(ALL)) {
+        for (Row row : ALL_ROWS) {
             expected.add(function.apply(row));
         }
         assertThat(rows.map(function).explain()).contains(reads);

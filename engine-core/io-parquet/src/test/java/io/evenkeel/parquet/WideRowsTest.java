@@ -65,7 +65,8 @@ final class WideRowsTest {
                                         "private %1$s c%2$d; public %1$s getC%2$d() { return c%2$d; } public void setC%2$d(%1$s v) { c%2$d = v; }"
                                                 .formatted(TYPES.get(i % TYPES.size()), i)));
         Path file = Files.writeString(directory.resolve("Wide.java"), source);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()))
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", directory.toString(), file.toString()))
                 .isZero();
         return new URLClassLoader(new URL[] {directory.toUri().toURL()});
     }

@@ -118,16 +118,21 @@ public final class ShuffleBench implements AutoCloseable {
     /** Everything that these outputs hold. */
     public Contents read(List<MapStatus> statuses) {
         Contents contents = new Contents();
+        KnownIndexes indexes = new KnownIndexes();
         for (int reducer = 0; reducer < spec.reducers(); reducer++) {
-            contents.addAll(read(reducer, statuses));
+            contents.addAll(read(reducer, statuses, indexes));
         }
         return contents;
     }
 
     /** What these outputs hold for one reducer. */
     public Contents read(int reducer, List<MapStatus> statuses) {
+        return read(reducer, statuses, new KnownIndexes());
+    }
+
+    private Contents read(int reducer, List<MapStatus> statuses, KnownIndexes indexes) {
         Contents contents = new Contents();
-        try (ShuffleBlockReader reader = reader(reducer, statuses, new TaskCounters())) {
+        try (ShuffleBlockReader reader = reader(reducer, statuses, new TaskCounters(), indexes)) {
             Set<String> runs = new HashSet<>();
             String last = "";
             for (Chunk chunk = reader.next(); chunk != null; chunk = reader.next()) {
@@ -147,14 +152,13 @@ public final class ShuffleBench implements AutoCloseable {
     }
 
     public ShuffleBlockReader reader(int reducer, List<MapStatus> statuses, TaskCounters counters) {
+        return reader(reducer, statuses, counters, new KnownIndexes());
+    }
+
+    private ShuffleBlockReader reader(
+            int reducer, List<MapStatus> statuses, TaskCounters counters, KnownIndexes indexes) {
         return new ShuffleBlockReader(
-                SHUFFLE,
-                ShufflePartitionSpec.of(reducer),
-                statuses,
-                executor -> files,
-                new KnownIndexes(),
-                settings,
-                counters);
+                SHUFFLE, ShufflePartitionSpec.of(reducer), statuses, executor -> files, indexes, settings, counters);
     }
 
     /** The files there are now, without those that only say whose the directory is. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /**
  * A record of the tests: its length, then that many bytes.
@@ -25,11 +26,15 @@ public record TestRecord(RecordLayout layout, int reducer, byte[] encoded) {
     public static TestRecord random(RecordLayout layout, int reducer, int length, Random random) {
         byte[] payload = new byte[length];
         if (random.nextBoolean()) {
-            random.nextBytes(payload);
+            new SplittableRandom(random.nextLong()).nextBytes(payload);
         } else {
             int step = 1 + random.nextInt(7);
-            for (int i = 0; i < length; i++) {
-                payload[i] = i < 11 * step ? (byte) (i / step) : payload[i - 11 * step];
+            int period = Math.min(length, 11 * step);
+            for (int i = 0; i < period; i++) {
+                payload[i] = (byte) (i / step);
+            }
+            for (int filled = period; filled < length; filled *= 2) {
+                System.arraycopy(payload, 0, payload, filled, Math.min(filled, length - filled));
             }
         }
         ByteWriter out = new ByteWriter(length + 5);

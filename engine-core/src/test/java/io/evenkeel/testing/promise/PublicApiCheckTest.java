@@ -132,7 +132,8 @@ class PublicApiCheckTest {
     /** Types of the library, each public. */
     private ClassLoader compiled(String source) throws IOException {
         Path classes = Files.createTempDirectory(directory, "classes");
-        List<String> arguments = new ArrayList<>(List.of("-nowarn", "-d", classes.toString()));
+        List<String> arguments =
+                new ArrayList<>(List.of("-nowarn", "-proc:none", "-cp", classes.toString(), "-d", classes.toString()));
         for (String type : source.split("%")) {
             Matcher name = NAME.matcher(type);
             assertThat(name.find()).isTrue();

@@ -7,11 +7,15 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SettingCatalog;
 import io.evenkeel.internal.config.SettingGroup;
 import io.evenkeel.internal.launcher.ConfigurationPage;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +48,7 @@ final class SettingsTest {
         for (JavaClass type : new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .withImportOption(location -> !location.contains("-tests.jar"))
+                .withImportOption(SettingsTest::mentionsSetting)
                 .importPackages("io.evenkeel")) {
             for (JavaField field : type.getFields()) {
                 if (field.getModifiers().contains(JavaModifier.STATIC)
@@ -60,6 +65,16 @@ final class SettingsTest {
         }
         assertThat(missing).as("settings that no SettingGroup service lists").isEmpty();
         assertThat(catalog.settings()).hasSize(declared);
+    }
+
+    /** A class file has the descriptors of its fields as text, which is much cheaper to search than to import. */
+    private static boolean mentionsSetting(Location classFile) {
+        try (InputStream in = classFile.asURI().toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .contains(Setting.class.descriptorString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

@@ -40,6 +40,7 @@ class BoundRecordTest {
             @Nullable Integer boxed,
             @Nullable LocalDate day) {}
 
+    private static final RecordComponent[] COMPONENTS = Mixed.class.getRecordComponents();
     private static final String[][] TEXTS = {
         {"a", "b\"c", "x,y", " a ", "", "long enough to be kept nowhere", "a", "-1", "naïve"},
         {"0", "-7", "+7", " 7 ", "7.0", "2147483647", "-2147483648", "1e3"},
@@ -67,7 +68,7 @@ class BoundRecordTest {
                 @Nullable Object[] values = new Object[TEXTS.length];
                 for (int i = 0; i < TEXTS.length; i++) {
                     String text = TEXTS[i][random.nextInt(TEXTS[i].length)];
-                    boolean isQuoted = text.matches(".*[\",].*") || random.nextInt(4) == 0;
+                    boolean isQuoted = text.contains("\"") || text.contains(",") || random.nextInt(4) == 0;
                     boolean isNothing = !isQuoted && (text.isEmpty() || (hasWord && text.equals("-1")));
                     values[i] = isNothing ? null : value(i, text);
                     file.append(i == 0 ? "" : ",").append(isQuoted ? '"' + text.replace("\"", "\"\"") + '"' : text);
@@ -157,15 +158,15 @@ class BoundRecordTest {
     }
 
     private static @Nullable Object value(int component, String text) {
-        Class<?> type = Mixed.class.getRecordComponents()[component].getType();
+        Class<?> type = COMPONENTS[component].getType();
         return FieldType.of(type).orElseThrow().parse(text).orElse(null);
     }
 
     private static Mixed record(@Nullable Object[] values) throws ReflectiveOperationException {
         Class<?>[] types = new Class<?>[values.length];
-        RecordComponent[] components = Mixed.class.getRecordComponents();
+
         for (int i = 0; i < types.length; i++) {
-            types[i] = components[i].getType();
+            types[i] = COMPONENTS[i].getType();
         }
         return Mixed.class.getDeclaredConstructor(types).newInstance(values);
     }

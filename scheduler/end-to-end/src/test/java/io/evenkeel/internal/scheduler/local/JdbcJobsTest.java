@@ -9,6 +9,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.record.ColumnName;
+import io.evenkeel.testing.Multisets;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -114,7 +115,9 @@ class JdbcJobsTest {
                 Dataset<Item> read = session.jdbc(to(url), "SELECT * FROM items")
                         .cut("id", range[0], range[1], (int) range[2])
                         .records(Item.class);
-                assertThat(read.collect()).as(Arrays.toString(range)).containsExactlyInAnyOrderElementsOf(items);
+                assertThat(Multisets.of(read.collect()))
+                        .as(Arrays.toString(range))
+                        .isEqualTo(Multisets.of(items));
             }
             assertThat(session.jdbc(to(url), "SELECT name AS n, id FROM items WHERE id < 3 ORDER BY id")
                             .maps()

@@ -14,6 +14,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.Partitioner;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Multisets;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
@@ -313,13 +314,14 @@ class KeyedOperationsTest {
             KeyedDataset<Long, Long> placed = left.partitionBy(new ByRemainder(4));
             assertThat(placed.reduceByKey(Long::sum).collectAsMap())
                     .isEqualTo(left.reduceByKey(Long::sum).collectAsMap());
-            assertThat(placed.fullOuterJoin(right).map(String::valueOf).collect())
-                    .containsExactlyInAnyOrderElementsOf(
-                            left.fullOuterJoin(right).map(String::valueOf).collect());
+            assertThat(Multisets.of(
+                            placed.fullOuterJoin(right).map(String::valueOf).collect()))
+                    .isEqualTo(Multisets.of(
+                            left.fullOuterJoin(right).map(String::valueOf).collect()));
             assertThat(right.antiJoin(placed).collect())
                     .containsExactlyInAnyOrderElementsOf(right.antiJoin(left).collect());
-            assertThat(placed.semiJoin(right).collect())
-                    .containsExactlyInAnyOrderElementsOf(left.semiJoin(right).collect());
+            assertThat(Multisets.of(placed.semiJoin(right).collect()))
+                    .isEqualTo(Multisets.of(left.semiJoin(right).collect()));
             assertThat(placed.reduceByKey(Long::sum).withPartitions(7).collectAsMap())
                     .isEqualTo(left.reduceByKey(Long::sum).collectAsMap());
         });
