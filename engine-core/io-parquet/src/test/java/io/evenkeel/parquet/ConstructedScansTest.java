@@ -9,6 +9,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.Condition;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,8 +64,12 @@ final class ConstructedScansTest {
     }
 
     private EngineSession open(FileFormat format) {
+        return open(format, ROWS);
+    }
+
+    private EngineSession open(FileFormat format, int rows) {
         EngineSession session = EngineSession.builder().master("local[1]").build();
-        format.write(session.range(0, ROWS).coalesce(1).map(Stored::of), Stored.class, path());
+        format.write(session.range(0, rows).coalesce(1).map(Stored::of), Stored.class, path());
         return session;
     }
 
@@ -169,6 +175,7 @@ final class ConstructedScansTest {
     /** The strings of the skipped rows exceed the size of a batch. */
     @ParameterizedTest
     @EnumSource(names = {"CSV", "JSON"})
+    @Tag("scaled")
     void aLongRunOfBadRowsIsSkipped(FileFormat format) {
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             Dataset<Stored> stored = session.range(0, 14_000)
@@ -176,7 +183,8 @@ final class ConstructedScansTest {
                     .map(row ->
                             new Stored(row < 1_000 || row >= 13_000 ? 1 : 99_999_999_777L, row + "x".repeat(1_000)));
             format.write(stored, Stored.class, path());
-            for (Class<? extends Record> type : List.of(Narrow.class, Validated.class)) {
+            List<Class<? extends Record>> types = List.of(Narrow.class, Validated.class);
+            for (Class<? extends Record> type : Scale.share(types, 2, format == FileFormat.CSV ? 0 : 1)) {
                 Dataset<?> rows = format == FileFormat.CSV
                         ? session.csv(path()).minPartitions(1).skipBadRows().records(type)
                         : session.json(path()).minPartitions(1).skipBadRows().records(type);
@@ -193,11 +201,13 @@ final class ConstructedScansTest {
     /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
     @ParameterizedTest
     @EnumSource
+    @Tag("scaled")
     void rowsThatTheirConstructorInflatesComeInSmallPieces(FileFormat format) {
-        try (EngineSession session = open(format)) {
+        int count = Scale.of(6_000, ROWS);
+        try (EngineSession session = open(format, count)) {
             session.addListener(this::count);
             assertThat(format.read(session, Inflated.class, path()).summarize(Aggregators.sumLong(Inflated::id)))
-                    .contains(LongStream.range(0, ROWS).sum());
+                    .contains(LongStream.range(0, count).sum());
             Condition where = Condition.column("id").atLeast(1_234);
             assertThat(format.read(session, Inflated.class, path(), where)
                             .sample(false, 0.1, 5)

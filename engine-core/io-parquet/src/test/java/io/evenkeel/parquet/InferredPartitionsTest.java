@@ -6,12 +6,15 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.record.Row;
+import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,8 +49,10 @@ class InferredPartitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
-    void rewritingOnePartitionKeepsTheOthers(String format, @TempDir Path directory) {
-        for (List<String> versions : LABELS) {
+    @Tag("scaled")
+    void rewritingOnePartitionKeepsTheOthers(String format, @TempDir(factory = MemoryDirectory.class) Path directory) {
+        for (List<String> versions :
+                Scale.share(LABELS, 3, List.of("csv", "json", "parquet").indexOf(format))) {
             String table = table(format, directory, versions);
 
             write(format, read(format, table).filter(row -> Long.valueOf(0).equals(row.get("id"))), table);
@@ -60,7 +65,7 @@ class InferredPartitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
-    void numbersStayNumbers(String format, @TempDir Path directory) {
+    void numbersStayNumbers(String format, @TempDir(factory = MemoryDirectory.class) Path directory) {
         assertThat(read(format, table(format, directory, List.of("1.0", "2.25")))
                         .collect())
                 .extracting(row -> row.get("version"))
@@ -69,7 +74,8 @@ class InferredPartitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
-    void timestampsOfSparkStayTimestampsWhenOneIsRewritten(String format, @TempDir Path directory) {
+    void timestampsOfSparkStayTimestampsWhenOneIsRewritten(
+            String format, @TempDir(factory = MemoryDirectory.class) Path directory) {
         String table = table(format, directory, List.of("2026-01-01 10:00:00", "2026-01-01 11:00:00.5"));
 
         write(format, read(format, table).filter(row -> row.getLong("id") == 0), table);

@@ -15,6 +15,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,6 +110,7 @@ final class OneExecutionCoreTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("scaled")
     void sumJoinAndSortEmitBatches(Source source) throws InterruptedException {
         try (EngineSession session = EngineSession.builder()
                 .config("evenkeel.master", "local[2]")
@@ -120,7 +123,8 @@ final class OneExecutionCoreTest {
                 .build()) {
             session.addListener(events::add);
             Dataset<Sale> sales = open(source, session);
-            for (Map.Entry<String, SerializableFunction<Sale, Object>> kind : KEY_FUNCTIONS.entrySet()) {
+            for (Map.Entry<String, SerializableFunction<Sale, Object>> kind :
+                    Scale.share(List.copyOf(KEY_FUNCTIONS.entrySet()), 3, source)) {
                 SerializableFunction<Sale, Object> key = kind.getValue();
                 KeyedDataset<Object, Long> cents = sales.keyBy(key).mapValues(Sale::cents);
                 List<Pair<Object, Long>> pairs = new ArrayList<>();

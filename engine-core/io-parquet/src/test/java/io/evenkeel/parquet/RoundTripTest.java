@@ -9,6 +9,7 @@ import io.evenkeel.testing.SampleColumn;
 import io.evenkeel.testing.SampleRows;
 import io.evenkeel.testing.SampleRows.Kind;
 import io.evenkeel.testing.SampleRows.Shape;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class RoundTripTest {
     private int outputs;
 
     @Test
+    @Tag("scaled")
     void rowsComeBackEqual() throws Exception {
         check(1, Set.of("String", "Double", "Optional<String>"));
     }
@@ -93,7 +95,11 @@ class RoundTripTest {
                     for (FileFormat format : FileFormat.values()) {
                         Dataset<?> columnar = roundTrip(session, format, classes.get(0), random, MANY_ROWS);
                         assertThat(columnar.map(row -> 1).explain()).contains("reads no column");
-                        for (SampleRows rows : classes) {
+                        // CSV takes all, since it skips the nested classes and has special cases for a single column.
+                        List<SampleRows> share = format == FileFormat.CSV
+                                ? classes
+                                : Scale.share(classes, 2, format == FileFormat.JSON ? 0 : 1);
+                        for (SampleRows rows : share) {
                             if (format != FileFormat.CSV
                                     || !rows.columns().get(0).type().equals("int[]")) {
                                 roundTrip(

@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import io.evenkeel.testing.Scale;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway") // components and keys may be null
 final class VectorSourcesTest {
 
-    private static final int ROWS = 14_000;
+    private static final int ROWS = Scale.of(9_000, 14_000);
 
     record Event(
             int id,
@@ -123,6 +125,7 @@ final class VectorSourcesTest {
     }
 
     @Test
+    @Tag("scaled")
     void scansAndCachesAgreeWithAList() {
         List<Event> events =
                 IntStream.range(0, ROWS).mapToObj(VectorSourcesTest::event).toList();

@@ -9,6 +9,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles.Effect;
 import io.evenkeel.internal.storage.InjectedFault;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public abstract class ShuffleFaultContract {
     private static final long RAW_BYTES = 150_000;
 
     /** How many calls of a sweep fail in the ordinary build. */
-    private static final long SLICE = 12;
+    private static final long SLICE = Scale.of(6, 12);
 
     @TempDir(factory = MemoryDirectory.class)
     Path root;
@@ -54,18 +55,21 @@ public abstract class ShuffleFaultContract {
 
     /** SPARK-3690, SPARK-17547. */
     @Test
+    @Tag("scaled")
     void callsFailOnceWithoutSpills() throws IOException {
         sweep(ShuffleWriterContract.PLENTY, 1, SLICE);
     }
 
     /** SPARK-3690, SPARK-17547; SPARK-18546: what is read is spills of every codec that were put together as they are. */
     @Test
+    @Tag("scaled")
     void callsFailOnceWithSpills() throws IOException {
         sweep(spillingMemory(), 1, SLICE);
     }
 
     /** SPARK-19306: the disk is full when writing, and still is at the next call. */
     @Test
+    @Tag("scaled")
     void callsFailTwiceInARow() throws IOException {
         sweep(ShuffleWriterContract.PLENTY, 2, SLICE);
     }

@@ -107,8 +107,9 @@ final class ShuffledJoinTest {
             List<Pair<Integer, String>> few = manyRows(random, 40_000, "f");
             List<Pair<Integer, String>> many = manyRows(random, 60_000, "m");
             for (JoinType type : JoinType.values()) {
-                joinMany(type, few, many, random);
-                joinMany(type, many, few, random);
+                for (boolean isLeftSmall : Scale.share(List.of(true, false), 2, type)) {
+                    joinMany(type, isLeftSmall ? few : many, isLeftSmall ? many : few, random);
+                }
             }
         });
     }

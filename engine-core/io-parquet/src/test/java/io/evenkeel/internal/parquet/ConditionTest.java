@@ -51,7 +51,7 @@ class ConditionTest {
     @Test
     @Tag("scaled")
     void theRowsAreThoseOfAFilter() throws Exception {
-        Seeds.each("ConditionTest#theRowsAreThoseOfAFilter", Scale.of(40, 120), seed -> {
+        Seeds.each("ConditionTest#theRowsAreThoseOfAFilter", Scale.of(20, 120), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<RandomColumn> columns = new ArrayList<>();
             for (int i = 0; i < 1 + random.nextInt(3); i++) {

@@ -139,9 +139,10 @@ class ParquetSourceTest {
     }
 
     @Test
+    @Tag("scaled")
     void partitionsHoldEachRowGroupOnce() throws Exception {
         Path file = write("wide.parquet", Wide.class, wide(5_000), 1 << 14);
-        for (int partitions = 1; partitions < 60; partitions += 7) {
+        for (int partitions = 1; partitions < 60; partitions += Scale.of(28, 7)) {
             assertThat(read(file, Id.class, partitions, new RecordedTask(0, 0)))
                     .as("%s partitions", partitions)
                     .extracting(Id::id)

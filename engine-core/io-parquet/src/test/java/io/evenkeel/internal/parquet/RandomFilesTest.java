@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,8 +54,9 @@ class RandomFilesTest {
     }
 
     @Test
+    @Tag("scaled")
     void whatOthersWriteIsReadAsItIs() throws Exception {
-        Seeds.each("RandomFilesTest#whatOthersWriteIsReadAsItIs", FILES, seed -> {
+        Seeds.each("RandomFilesTest#whatOthersWriteIsReadAsItIs", Scale.of(40, FILES), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<RandomColumn> columns = new ArrayList<>();
             for (int i = 0; i < 1 + random.nextInt(5); i++) {

@@ -189,8 +189,10 @@ class VectorizedWhereTest {
                     .config("evenkeel.optimizer.poisonPrunedColumns", "true")
                     .build()) {
                 String path = seed % 2 == 0 ? write(session, format, sales) : write(session, format, sales, "shop");
-                for (int i = 0; i < 9; i++) {
-                    Case where = condition(random, sales, i % 3);
+                List<Case> cases = IntStream.range(0, 9)
+                        .mapToObj(i -> condition(random, sales, i / 3))
+                        .toList();
+                for (Case where : Scale.share(cases, 3, format)) {
                     List<Sale> expected = sales.stream()
                             .filter(sale -> where.truth.apply(sale) == 2)
                             .toList();

@@ -8,6 +8,8 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,7 @@ class WhereEqualsFilterTest {
     private static final List<String> NUMBERS =
             List.of("0", "-7", "10", "0.1", "19.99", "16777216", "16777217", "9007199254740992", "9007199254740993");
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     enum Size {
@@ -152,7 +155,9 @@ class WhereEqualsFilterTest {
             }
             List<Object> present = List.copyOf(values.values());
             Condition.Column column = column(component.getName());
-            for (int kind = 0; kind < constants(present.get(0)).size(); kind++) {
+            List<Integer> kinds =
+                    IntStream.range(0, constants(present.get(0)).size()).boxed().toList();
+            for (int kind : Scale.share(kinds, Math.min(2, kinds.size()), format)) {
                 Object constant =
                         constants(present.get(random.nextInt(present.size()))).get(kind);
                 int side = random.nextInt(3) - 1;
@@ -197,6 +202,7 @@ class WhereEqualsFilterTest {
     }
 
     @Test
+    @Tag("scaled")
     void columnsInFiles() {
         Seeds.each("WhereEqualsFilterTest", 1, seed -> checkFormats(false, seed));
     }

@@ -17,6 +17,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.PairBatchBuilder;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares broadcast joins and runtime filters with a nested loop, on single rows and on columns. */
@@ -41,8 +43,9 @@ final class StreamingProbeTest {
     record Nation(int id, String name, List<String> cities) {}
 
     @Test
+    @Tag("scaled")
     void joinsAsANestedLoopDoesInProbeOrder() {
-        Seeds.each("StreamingProbeTest#joins", 40, seed -> {
+        Seeds.each("StreamingProbeTest#joins", Scale.of(20, 40), seed -> {
             Random random = new Random(seed);
             IntFunction<Object> keys = NaiveJoin.keys(random);
             int distinct = 1 + random.nextInt(random.nextBoolean() ? 8 : 200);

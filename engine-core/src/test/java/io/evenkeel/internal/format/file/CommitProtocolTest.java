@@ -9,6 +9,7 @@ import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.MemoryStore;
 import io.evenkeel.internal.storage.store.NewFile;
 import io.evenkeel.internal.storage.store.StorePath;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
@@ -67,8 +68,9 @@ class CommitProtocolTest {
     }
 
     @Test
+    @Tag("scaled")
     void randomSchedulesAreSerializable() throws Exception {
-        runSchedules(80);
+        runSchedules(Scale.of(40, 80));
     }
 
     @Test

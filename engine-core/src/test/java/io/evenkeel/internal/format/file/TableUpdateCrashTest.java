@@ -14,6 +14,7 @@ import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.MemoryStore;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.text.Malformed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,11 +289,12 @@ class TableUpdateCrashTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("scaled")
     void aJobInAStoreKilledAtAnyCallRecovers(boolean replaces) throws Exception {
         List<Boolean> outcomes = new ArrayList<>();
         boolean died = true;
         for (int calls = 0; died; calls++) {
-            for (int access = 0; access < 4; access++) {
+            for (int access : Scale.share(List.of(0, 1, 2, 3), 2, calls)) {
                 String table = "memory://updates/table";
                 emptyStore();
                 create(table);
@@ -305,7 +308,7 @@ class TableUpdateCrashTest {
                 outcomes.add(recovers(table, replaces, access));
             }
         }
-        assertThat(outcomes).contains(false, true).isSorted().hasSizeGreaterThan(4 * 15);
+        assertThat(outcomes).contains(false, true).isSorted().hasSizeGreaterThan(Scale.of(2, 4) * 15);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.evenkeel.internal.format.file.CompressionDetector;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.OutputDirectory;
 import io.evenkeel.internal.record.IteratorRecords;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
 import java.io.ByteArrayInputStream;
@@ -33,6 +34,7 @@ import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -252,13 +254,16 @@ class PackedSplitsTest {
 
     /** What is written packed can be cut when it is read. */
     @Test
+    @Tag("scaled")
     void whatIsWrittenCanBeCut() throws Exception {
         SplittableRandom random = new SplittableRandom(5);
-        List<String> rows = new ArrayList<>();
+        List<String> all = new ArrayList<>();
         for (int i = 0; i < 120_000; i++) {
-            rows.add(Long.toString(random.nextLong(), 36) + Long.toString(random.nextLong(), 36) + "with some text");
+            all.add(Long.toString(random.nextLong(), 36) + Long.toString(random.nextLong(), 36) + "with some text");
         }
         for (Compression compression : List.of(Compression.BZIP2, Compression.ZSTD, Compression.LZ4)) {
+            // A block of bzip2 has 900 kB, and a frame of the others 4 MB.
+            List<String> rows = compression == Compression.BZIP2 ? all.subList(0, Scale.of(50_000, all.size())) : all;
             OutputDirectory output = OutputDirectory.prepare(
                     directory.resolve("out-" + compression).toString(), false, List.of());
             TextFormat<String> format = new TextFormat<>(StandardCharsets.UTF_8.name(), Malformed.REFUSE);
@@ -270,7 +275,7 @@ class PackedSplitsTest {
             FilePiece file = listed(part);
             long middle = file.size() / 2;
             List<String> first = lines(file.part(0, middle));
-            assertThat(first.size()).as("%s", compression).isBetween(20_000, 119_000);
+            assertThat(first.size()).as("%s", compression).isBetween(20_000, rows.size() - 1_000);
             first.addAll(lines(file.part(middle, file.size())));
             assertThat(first).as("%s", compression).isEqualTo(rows);
         }

@@ -10,6 +10,8 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.OutputDirectory;
 import io.evenkeel.internal.format.file.WrittenPart;
 import io.evenkeel.internal.record.IteratorRecords;
+import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Text in every packed form: written, read, put together, cut short and damaged. */
 class PackedTextTest {
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     Path directory;
 
     private int outputs;
@@ -94,12 +97,14 @@ class PackedTextTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GZIP", "BZIP2", "ZSTD", "LZ4"})
+    @Tag("scaled")
     void aFlippedBitIsAnErrorOrChangesNothing(Compression compression) throws Exception {
         List<String> lines = lines(20);
         byte[] packed = Files.readAllBytes(pack(compression, lines));
         Path file = directory.resolve("damaged" + compression.suffix());
         int errors = 0;
-        for (int bit = 0; bit < packed.length * 8; bit++) {
+        int step = Scale.of(3, 1);
+        for (int bit = 0; bit < packed.length * 8; bit += step) {
             byte[] damaged = packed.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));
             Files.write(file, damaged);
@@ -113,7 +118,7 @@ class PackedTextTest {
                 errors++;
             }
         }
-        assertThat(errors).isGreaterThan(packed.length * 5);
+        assertThat(errors * step).isGreaterThan(packed.length * 5);
     }
 
     private static List<String> lines(int count) {

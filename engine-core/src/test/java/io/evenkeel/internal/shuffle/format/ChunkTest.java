@@ -10,6 +10,7 @@ import io.evenkeel.internal.shuffle.ShuffleSettings.Compression;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.ReadableFile;
 import io.evenkeel.internal.storage.WritableFile;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +31,9 @@ final class ChunkTest {
 
     /** SPARK-18105: incompressible data, sizes around a block, and nothing. */
     @Test
+    @Tag("scaled")
     void roundTripsEveryKindOfData() {
-        Seeds.each("ChunkTest#roundTripsEveryKindOfData", 3, seed -> {
+        Seeds.each("ChunkTest#roundTripsEveryKindOfData", Scale.of(1, 3), seed -> {
             Random random = new Random(seed);
             for (Compression compression : Compression.values()) {
                 for (int chunkBytes : new int[] {64, 1 << 16, 1 << 20}) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,8 +45,9 @@ final class SimulationTest {
     };
 
     @Test
+    @Tag("scaled")
     void keepsItsPromisesOnManySeeds() {
-        run("SimulationTest#keepsItsPromisesOnManySeeds", 500);
+        run("SimulationTest#keepsItsPromisesOnManySeeds", Scale.of(200, 500));
     }
 
     @Test

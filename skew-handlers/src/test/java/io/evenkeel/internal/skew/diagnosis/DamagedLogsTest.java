@@ -14,10 +14,13 @@ import org.junit.jupiter.api.Test;
 class DamagedLogsTest {
 
     @Test
+    @Tag("scaled")
     void aLogCutAnywhereGivesTheTasksBeforeTheCut() {
         byte[] log = StageLogs.skewed("cut").bytes();
         String text = new String(log, StandardCharsets.UTF_8);
-        for (int length = log.length - 2_500; length < log.length; length++) {
+        for (int length = log.length - 2_500;
+                length < log.length;
+                length += isNearLineEnd(text, length) ? 1 : Scale.of(7, 1)) {
             String kept = text.substring(0, length);
             // A line whose last brace is there is whole, with or without its line feed.
             long ends = kept.lines()
@@ -29,6 +32,10 @@ class DamagedLogsTest {
                     .isEqualTo((int) ends);
             assertThat(verdict.complete()).isEqualTo(length >= log.length - 1);
         }
+    }
+
+    private static boolean isNearLineEnd(String text, int offset) {
+        return text.indexOf('\n', offset - 1) < offset + 10;
     }
 
     @Test

@@ -110,7 +110,7 @@ class OwnEventsTest {
     @Tag("scaled")
     void damagedOwnEventsDoNoHarm() {
         String whole = skewed().text();
-        Seeds.each("OwnEventsTest#damagedOwnEventsDoNoHarm", Scale.of(80, 300), seed -> {
+        Seeds.each("OwnEventsTest#damagedOwnEventsDoNoHarm", Scale.of(30, 300), seed -> {
             Random random = new Random(seed);
             byte[] bytes = whole.getBytes(StandardCharsets.UTF_8);
             int from = whole.indexOf("io.evenkeel");

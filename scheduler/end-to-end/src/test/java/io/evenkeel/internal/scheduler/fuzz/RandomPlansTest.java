@@ -11,6 +11,7 @@ import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +66,9 @@ class RandomPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void plentyOfMemory() {
-        run("plentyOfMemory", PLANS / 2);
+        run("plentyOfMemory", PLANS / Scale.of(4, 2));
     }
 
     @Test
@@ -75,8 +77,9 @@ class RandomPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void lostExecutors() {
-        losing("lostExecutors", PLANS / 8);
+        losing("lostExecutors", PLANS / Scale.of(16, 8));
     }
 
     @Test

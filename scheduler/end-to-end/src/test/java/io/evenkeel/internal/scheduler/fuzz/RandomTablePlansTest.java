@@ -9,6 +9,7 @@ import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,8 +27,9 @@ class RandomTablePlansTest {
     private Path directory;
 
     @Test
+    @Tag("scaled")
     void someInEveryBuild() {
-        run("someInEveryBuild", 20);
+        run("someInEveryBuild", Scale.of(10, 20));
     }
 
     @Test
@@ -90,7 +92,9 @@ class RandomTablePlansTest {
                     refused.incrementAndGet();
                 }
             });
-            assertThat(refused.get()).as("plans refused for lack of memory").isLessThanOrEqualTo(4 + plans / 50);
+            assertThat(refused.get())
+                    .as("plans refused for lack of memory")
+                    .isLessThanOrEqualTo(Scale.of(2, 4) + plans / 50);
             return spills.get();
         }
     }

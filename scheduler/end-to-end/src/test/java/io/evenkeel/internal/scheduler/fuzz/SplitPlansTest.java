@@ -10,6 +10,7 @@ import io.evenkeel.event.TaskProblem;
 import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,9 +29,10 @@ class SplitPlansTest {
     private Path directory;
 
     @Test
+    @Tag("scaled")
     void orderedPlans() throws IOException {
         ForcedSplits.check(
-                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, 15);
+                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, Scale.of(6, 15));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,8 +45,9 @@ final class AdaptiveOracleTest {
     private int deaths;
 
     @Test
+    @Tag("scaled")
     void rowsAreThoseOfThePlainPlan() {
-        run("AdaptiveOracleTest#rowsAreThoseOfThePlainPlan", 20);
+        run("AdaptiveOracleTest#rowsAreThoseOfThePlainPlan", Scale.of(6, 20));
     }
 
     @Test

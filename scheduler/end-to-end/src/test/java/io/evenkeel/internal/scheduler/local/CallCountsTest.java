@@ -14,6 +14,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class CallCountsTest {
 
     record Row(long id, long group) {}
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     Path directory;
 
     private TestCluster cluster;

@@ -15,6 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.record.Pair;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -46,7 +48,7 @@ final class ChainedSpillsTest {
     private static final Set<Operation> WITHOUT_SPILLS =
             Set.of(Operation.GROUP, Operation.JOIN, Operation.REPARTITION, Operation.CACHE);
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     record Item(int id, LocalDate day, BigDecimal price, String name) {}
@@ -113,11 +115,13 @@ final class ChainedSpillsTest {
                 String path = directory.resolve("items" + interval).toString();
                 cluster.session().of(items).writeCsv(path).saveRecords(Item.class);
                 Dataset<Item> rows = cluster.session().csv(path).records(Item.class);
-                for (Operation second : seconds) {
+                for (Operation second : Scale.of(List.of(seconds.get((interval - 1) % seconds.size())), seconds)) {
                     String chain = second + " after " + first + " with interval " + interval;
                     assertRows(second.function.apply(first.function.apply(rows)), items, chain);
-                    Dataset<Item> rowByRow = first.function.apply(rows).mapPartitions(each -> each);
-                    assertRows(second.function.apply(rowByRow), items, chain + ", row by row");
+                    if (interval <= Scale.of(1, MAX_INTERVAL)) {
+                        Dataset<Item> rowByRow = first.function.apply(rows).mapPartitions(each -> each);
+                        assertRows(second.function.apply(rowByRow), items, chain + ", row by row");
+                    }
                 }
                 spills += cluster.spills();
             }
@@ -150,6 +154,7 @@ final class ChainedSpillsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SMALL_STATES", "DISTINCT_COUNT", "SORT", "WINDOW", "TOP_PER_GROUP"})
+    @Tag("scaled")
     void aSpillLeavesTheLastBatchValid(Operation first) {
         assertChainsReturnTheirInput(first, List.of(Operation.SMALL_STATES, Operation.SORT));
     }

@@ -6,6 +6,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ class DeepPlansTest {
     private EngineSession session;
 
     @BeforeAll
-    void open(@TempDir Path directory) {
+    void open(@TempDir(factory = MemoryDirectory.class) Path directory) {
         cluster = TestCluster.of(1, 2, directory);
         session = cluster.session();
     }

@@ -12,6 +12,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Multisets;
 import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
@@ -370,8 +371,9 @@ class HostileKeysTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("scaled")
     void keysOfOneHashAreJoined(boolean spilled) {
-        long keys = spilled ? 300 : 6000;
+        long keys = spilled ? 300 : Scale.of(2500, 6000);
         String padding = "x".repeat(spilled ? 8000 : 1);
         onTwoExecutors(spilled, session -> {
             var left = session.range(0, 2 * keys)
@@ -395,8 +397,8 @@ class HostileKeysTest {
         boolean isEqual = kind.equals("one hash");
         Seeds.each("HostileKeysTest#keysThatShareAHashAreReducedInLittleMemory", Scale.of(1, 3), seed -> {
             Random random = new Random(seed);
-            int keys = 300 + random.nextInt(900);
-            int length = 500 + random.nextInt(1500);
+            int keys = 300 + random.nextInt(Scale.of(50, 900));
+            int length = Scale.of(2500, 500) + random.nextInt(1500);
             List<Integer> numbers = random.ints(2L * keys, 0, keys).boxed().toList();
             List<String> expected = new ArrayList<>();
             Map<Integer, Integer> counts = new HashMap<>();
@@ -429,7 +431,11 @@ class HostileKeysTest {
                             .values()
                             .map(text -> text.replace("-", ""))
                             .collect();
-                    assertThat(found).as(memory).containsExactlyInAnyOrderElementsOf(expected);
+                    assertThat(Multisets.of(found)).as(memory).isEqualTo(Multisets.of(expected));
+                    // Shorter values may fit.
+                    if (memory.equals("0.05") && length >= 2500) {
+                        assertThat(cluster.spills()).isGreaterThan(1);
+                    }
                 }
             }
         });

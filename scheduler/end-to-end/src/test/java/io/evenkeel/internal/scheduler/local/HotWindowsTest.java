@@ -15,6 +15,7 @@ import io.evenkeel.internal.scheduler.local.WindowOracle.Item;
 import io.evenkeel.record.Pair;
 import io.evenkeel.sort.Ordering;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -270,6 +271,7 @@ final class HotWindowsTest {
     }
 
     @Test
+    @Tag("scaled")
     void splitsKeepTheOrderOfAllRows() {
         List<SerializableFunction<Long, Object>> keyTypes = List.of(
                 row -> row % 4 == 0 ? row : row % 2,
@@ -287,7 +289,7 @@ final class HotWindowsTest {
                     session.range(0, ROWS)
                             .window(key, Ordering.ascending(row -> row % 7))
                             .select(WindowFunctions.rank(), Pair::of));
-            for (Dataset<?> plan : plans) {
+            for (Dataset<?> plan : Scale.share(plans, 2, keyTypes.indexOf(key))) {
                 Dataset<?> shuffled =
                         plan.keyBy(row -> 0).partitionByHash().withPartitions(1).values();
                 List<?> split = shuffled.collect();

@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -282,6 +283,7 @@ final class JoinConditionsTest {
     }
 
     @Test
+    @Tag("scaled")
     void splitPartitionsKeepOuterRowsRight() {
         try (TestCluster cluster = TestCluster.of(
                 1,
@@ -301,7 +303,7 @@ final class JoinConditionsTest {
             for (boolean isLeftHot : new boolean[] {true, false}) {
                 cluster.forgetEvents();
                 check(
-                        cases().subList(1, 3),
+                        Scale.share(cases().subList(1, 3), 2, isLeftHot ? 0 : 1),
                         cluster.session()::of,
                         isLeftHot ? hot : small,
                         isLeftHot ? small : hot,

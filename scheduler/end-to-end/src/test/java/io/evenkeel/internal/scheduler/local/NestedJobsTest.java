@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,9 +106,10 @@ class NestedJobsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("scaled")
     void endWithTheirResults(Runner runner) {
         String name = directory.toString();
-        for (int slots : new int[] {1, 2}) {
+        for (int slots : Scale.share(List.of(1, 2), 2, runner)) {
             try (TestCluster cluster = TestCluster.of(1, slots, directory)) {
                 SESSIONS.put(name, cluster.session());
                 List<Long> sums = cluster.session()

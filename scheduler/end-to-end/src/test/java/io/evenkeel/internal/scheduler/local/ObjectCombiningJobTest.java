@@ -11,10 +11,12 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,7 +56,7 @@ final class ObjectCombiningJobTest {
         }
     }
 
-    private static final int ROWS = 400_000;
+    private static final int ROWS = Scale.of(260_000, 400_000);
 
     /** Of six rows one has the same key, and each of the others has one of its own: so few that combining is given up. */
     @SuppressWarnings("NullAway") // null is a key like others
@@ -96,6 +98,7 @@ final class ObjectCombiningJobTest {
      * the engine knows.
      */
     @Test
+    @Tag("scaled")
     void aHotReducerIsLevelledWhereCombiningIsGivenUp() {
         Map<String, List<Long>> expected = new HashMap<>();
         for (long row = 0; row < ROWS; row++) {

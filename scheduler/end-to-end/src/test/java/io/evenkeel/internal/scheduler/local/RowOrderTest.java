@@ -8,11 +8,13 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class RowOrderTest {
 
-    private static final int ROWS = 40_000;
+    private static final int ROWS = Scale.of(24_000, 40_000);
     private static final ByteSize TIGHT = ByteSize.ofMib(64);
 
     @TempDir(factory = MemoryDirectory.class)
@@ -38,6 +40,7 @@ final class RowOrderTest {
                 "shuffle.manager=hash",
                 "shuffle.manager=hash shuffle.consolidateFiles=true"
             })
+    @Tag("scaled")
     void isTheSameWhetherMemoryWasShortOrNot(String writer) {
         Seeds.each("RowOrderTest#isTheSameWhetherMemoryWasShortOrNot", 1, seed -> {
             List<List<Object>> inMemory = results(writer, false, seed);
@@ -59,7 +62,7 @@ final class RowOrderTest {
             settings.add("evenkeel." + setting.substring(0, setting.indexOf('=')));
             settings.add(setting.substring(setting.indexOf('=') + 1));
         }
-        settings.addAll(List.of("evenkeel.memory.fraction", isTight ? "0.05" : "0.6"));
+        settings.addAll(List.of("evenkeel.memory.fraction", isTight ? Scale.of("0.03", "0.05") : "0.6"));
         ExecutorSize size = new ExecutorSize(1, 1, isTight ? TIGHT : TestCluster.PLENTY);
         try (TestCluster cluster = TestCluster.of(size, directory, settings.toArray(String[]::new))) {
             List<List<Object>> results = results(cluster.session(), seed);

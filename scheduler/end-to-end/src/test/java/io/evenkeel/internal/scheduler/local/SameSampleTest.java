@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -366,18 +367,21 @@ class SameSampleTest {
             List<List<String>> drawn = new ArrayList<>();
             drawn.add(texts(rows.sample(false, 0.2, SEED).collect()));
             int needed = jobs.get();
-            drawn.add(texts(rows.sample(true, 1.5, SEED).collect()));
-            drawn.add(texts(rows.randomSplit(new double[] {1, 2}, SEED).get(1).collect()));
-            drawn.add(texts(rows.keyBy(row -> row.hashCode() % 2)
-                    .sampleByKey(key -> 0.3 + 0.2 * key * key, SEED)
-                    .collect()));
-            drawn.add(texts(rows.keyBy(row -> row.hashCode() % 10)
-                    .sampleByKeyExact(key -> 0.3, SEED)
-                    .collect()));
-            drawn.add(
-                    texts(rows.sample(false, 0.5, SEED).sample(false, 0.5, SEED).collect()));
-            drawn.add(List.of(rows.takeSample(false, 20, SEED).toString()));
-            drawn.add(List.of(rows.takeSample(true, 20, SEED).toString()));
+            List<Supplier<List<?>>> others = List.of(
+                    () -> rows.sample(true, 1.5, SEED).collect(),
+                    () -> rows.randomSplit(new double[] {1, 2}, SEED).get(1).collect(),
+                    () -> rows.keyBy(row -> row.hashCode() % 2)
+                            .sampleByKey(key -> 0.3 + 0.2 * key * key, SEED)
+                            .collect(),
+                    () -> rows.keyBy(row -> row.hashCode() % 10)
+                            .sampleByKeyExact(key -> 0.3, SEED)
+                            .collect(),
+                    () -> rows.sample(false, 0.5, SEED).sample(false, 0.5, SEED).collect(),
+                    () -> List.of(rows.takeSample(false, 20, SEED).toString()),
+                    () -> List.of(rows.takeSample(true, 20, SEED).toString()));
+            for (Supplier<List<?>> sample : Scale.share(others, 4, origin)) {
+                drawn.add(texts(sample.get()));
+            }
             return new Drawn(drawn, needed);
         }
     }

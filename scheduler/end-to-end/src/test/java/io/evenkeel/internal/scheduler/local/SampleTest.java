@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class SampleTest {
 
     private static final int SEEDS = 200;
     private static final int SPREAD_SEEDS = Scale.of(40, SEEDS);
-    private static final int PARTITIONS = 20;
+    private static final int PARTITIONS = Scale.of(5, 20);
     private static final int ROWS = 10_000;
 
     private TestCluster cluster;
@@ -41,7 +42,7 @@ class SampleTest {
     private Dataset<Long> rows;
 
     @BeforeAll
-    void open(@TempDir Path directory) {
+    void open(@TempDir(factory = MemoryDirectory.class) Path directory) {
         cluster = TestCluster.of(1, 2, directory, "evenkeel.default.parallelism", String.valueOf(PARTITIONS));
         session = cluster.session();
         rows = session.range(0, ROWS);
@@ -129,7 +130,7 @@ class SampleTest {
         Dataset<Long> half = rows.sample(false, 0.5, 42);
         assertSpread(
                 seed -> rows.sample(false, 0.5, seed).sample(false, 0.5, seed).count(), 2500, 1875);
-        assertThat(half.sample(false, 0.5, 42).collect()).isSubsetOf(half.collect());
+        assertThat(half.sample(false, 0.5, 42).collect()).allMatch(new HashSet<>(half.collect())::contains);
         Dataset<Long> twice = rows.union(rows);
         assertSpread(seed -> twice.sample(false, 0.1, seed).count(), 2000, 1800);
         assertSpread(

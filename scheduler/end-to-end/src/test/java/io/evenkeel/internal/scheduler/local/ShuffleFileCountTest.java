@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class ShuffleFileCountTest {
     private static final int MAPS = 50;
     private static final int REDUCERS = 100;
 
-    @TempDir
+    @TempDir(factory = MemoryDirectory.class)
     private Path directory;
 
     @ParameterizedTest

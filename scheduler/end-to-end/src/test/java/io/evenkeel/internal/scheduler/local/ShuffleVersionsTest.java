@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -60,7 +61,7 @@ final class ShuffleVersionsTest {
 
     /** The sides are in opposite orders. The notes are the smaller side only if they are pruned, so the build side changes. */
     @BeforeAll
-    void writeSales(@TempDir Path directory) {
+    void writeSales(@TempDir(factory = MemoryDirectory.class) Path directory) {
         cluster = TestCluster.of(1, 2, directory);
         Dataset<Integer> ids = cluster.session().range(0, 3 * ROWS).map(Long::intValue);
         sales = write(ids, directory.resolve("sales"));

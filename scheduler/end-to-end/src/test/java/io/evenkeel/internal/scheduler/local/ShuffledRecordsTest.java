@@ -357,7 +357,8 @@ class ShuffledRecordsTest {
             all.addAll(List.of(settings));
             try (TestCluster cluster = TestCluster.of(size, directory, all.toArray(String[]::new))) {
                 EngineSession session = cluster.session();
-                Dataset<Row> a = written(session, rows(random, 4_000 + random.nextInt(8_000)), test + "a" + seed);
+                int extraRows = random.nextInt(settings.length == 0 ? Scale.of(100, 8_000) : 8_000);
+                Dataset<Row> a = written(session, rows(random, 4_000 + extraRows), test + "a" + seed);
                 Dataset<Row> b = written(session, rows(random, 5_000), test + "b" + seed);
                 Dataset<Row> first = session.of(a.collect());
                 Dataset<Row> second = session.of(b.collect());
@@ -366,6 +367,9 @@ class ShuffledRecordsTest {
                 programs.addAll(FILTERED);
                 int step = settings.length == 0 ? 1 : Scale.of(3, 1);
                 for (int program = 0; program < programs.size(); program += step) {
+                    if (Scale.of(settings.length == 0, false) && program < PROGRAMS.size() && program % 3 == 0) {
+                        continue; // littleMemory runs these
+                    }
                     List<String> found = texts(programs.get(program).apply(a, b));
                     List<String> expected = texts(programs.get(program).apply(first, second));
                     if (program < 5) {
@@ -381,6 +385,7 @@ class ShuffledRecordsTest {
     }
 
     @Test
+    @Tag("scaled")
     void plentyOfMemory() {
         compare("plentyOfMemory", 1);
     }

@@ -8,6 +8,7 @@ import io.evenkeel.internal.scheduler.fuzz.SkewedPlan;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,8 +42,9 @@ final class SkewedPlansTest {
     private long rolledBack;
 
     @Test
+    @Tag("scaled")
     void fewPlans() {
-        run("SkewedPlansTest#fewPlans", 6);
+        run("SkewedPlansTest#fewPlans", Scale.of(2, 6));
     }
 
     @Test

@@ -10,12 +10,15 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -127,10 +130,13 @@ final class SpillingJobsTest {
 
     @ParameterizedTest
     @EnumSource(MemoryMode.class)
+    @Tag("scaled")
     void giveTheSameRowsAsWithoutSpills(MemoryMode pages) throws Exception {
         try (TestCluster plenty = TestCluster.of(1, 2, directory, "evenkeel.default.parallelism", "2");
                 TestCluster little = little(pages, 2)) {
-            for (Job job : Job.values()) {
+            EnumSet<Job> offHeap = EnumSet.of(Job.LONGS_BY_KEY, Job.GROUPS, Job.JOIN, Job.SORT);
+            EnumSet<Job> half = pages == MemoryMode.OFF_HEAP ? offHeap : EnumSet.complementOf(offHeap);
+            for (Job job : Scale.of(half, EnumSet.allOf(Job.class))) {
                 long before = little.spills();
                 List<String> rows = rows(job, little);
                 assertThat(little.spills() - before).as("spills of " + job).isGreaterThan(1);

@@ -15,6 +15,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,12 +113,15 @@ class StragglersTest {
     }
 
     @Test
+    @Tag("scaled")
     void aFunctionThatFailsOnAnotherExecutorFailsTheJobWithItsRow() {
         try (TestCluster cluster = TestCluster.of(4, 1, directory, FORCED)) {
-            Dataset<Long> rows = cluster.session().range(0, 20_000).map(n -> n / (n - 15_000));
+            int count = Scale.of(2_000, 20_000);
+            int failing = count / 4 * 3;
+            Dataset<Long> rows = cluster.session().range(0, count).map(n -> n / (n - failing));
             assertThatThrownBy(rows::count)
                     .hasMessageContaining("/ by zero")
-                    .hasMessageContaining("current record: 15000");
+                    .hasMessageContaining("current record: " + failing);
         }
     }
 

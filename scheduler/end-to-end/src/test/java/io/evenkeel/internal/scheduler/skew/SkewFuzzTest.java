@@ -15,6 +15,7 @@ import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random rows, joins and strategies against an oracle; now and then an executor dies. Longer in the suite {@code fuzz}. */
 final class SkewFuzzTest {
 
-    private static final int SHORT = 200;
+    private static final int SHORT = Scale.of(70, 200);
     private static final int LONG = 80_000;
     private static final int DEATH_EVERY = 25;
     private static final List<JoinType> TYPES = List.copyOf(EnumSet.complementOf(EnumSet.of(JoinType.INTERSECT)));
@@ -44,6 +45,7 @@ final class SkewFuzzTest {
     private long hot;
 
     @Test
+    @Tag("scaled")
     void strategiesGiveTheRowsOfThePlainOperation() {
         fuzz(SHORT);
     }

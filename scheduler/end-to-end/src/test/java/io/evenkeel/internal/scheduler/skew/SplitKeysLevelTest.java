@@ -80,7 +80,7 @@ final class SplitKeysLevelTest {
                             .keyBy(row -> hot.key(chance(row, seed), Math.floorMod(row * 7919 + seed, KEYS)))
                             .withSkew(Skew.splitKeys())
                             .join(names);
-                    for (int partitions : new int[] {7, 16, 40, 200}) {
+                    for (int partitions : Scale.share(List.of(7, 16, 40, 200), 4, hot)) {
                         List<Long> sizes = joined.withPartitions(partitions)
                                 .mapPartitions(rows -> {
                                     long size = 0;
