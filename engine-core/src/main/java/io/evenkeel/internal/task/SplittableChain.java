@@ -44,7 +44,7 @@ final class SplittableChain implements Records<Object> {
         for (int i = 0; i < operators.size(); i++) {
             if (operators.get(i) instanceof FlatMapOperator<Object, Object> flatMap) {
                 RowPacer pacer = new RowPacer();
-                rows = flatMap.open(rows, pacer);
+                rows = flatMap.open(rows, pacer, splitter.context());
                 splitter.watch(this, i + 1, new SplitPoint.Input(rows, pacer, splitter.listsOf(rows), false, 0));
             } else {
                 rows = operators.get(i).open(rows, splitter.context());

@@ -46,12 +46,12 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
 
     @Override
     public Records<O> open(Records<I> input, TaskContext context) {
-        return open(input, new RowPacer());
+        return open(input, new RowPacer(), context);
     }
 
     /** Opens rows that tick a pacer when they are pushed. They are {@link Divisible} within a list that the function returned. */
-    public Records<O> open(Records<I> input, RowPacer pacer) {
-        return new FlatMapped<>(input, function, pacer);
+    public Records<O> open(Records<I> input, RowPacer pacer, TaskContext context) {
+        return new FlatMapped<>(input, function, pacer, context);
     }
 
     private static final class FlatMapped<I, O> implements Records<O>, Divisible, UnnestSink.RowByRow {
@@ -63,6 +63,9 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         private static final Set<Class<?>> PLAIN_LISTS =
                 Set.of(ArrayList.class, Arrays.asList().getClass(), List.of().getClass());
 
+        private static final int ROWS_PER_CANCELLATION_CHECK = 1 << 12;
+
+        private final TaskContext context;
         private final RowPacer pacer;
 
         private final Records<I> input;
@@ -80,7 +83,9 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         FlatMapped(
                 Records<I> input,
                 SerializableFunction<? super I, ? extends Iterable<? extends O>> function,
-                RowPacer pacer) {
+                RowPacer pacer,
+                TaskContext context) {
+            this.context = context;
             this.pacer = pacer;
             this.input = input;
             this.function = function;
@@ -99,7 +104,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
                     return false;
                 }
             }
-            taken++;
+            countRow();
             sink.accept(pending.next());
             return true;
         }
@@ -137,10 +142,17 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
             taken = 0;
         }
 
+        /** The source cannot notice a cancellation while one of its rows is being expanded. */
+        private void countRow() {
+            if (++taken % ROWS_PER_CANCELLATION_CHECK == 0) {
+                context.checkCancelled();
+            }
+        }
+
         private boolean drain(Sink<? super O> sink) throws Exception {
             Iterator<? extends O> rows = pending;
             while (rows.hasNext()) {
-                taken++;
+                countRow();
                 O row = rows.next();
                 if (example == null) {
                     example = row;

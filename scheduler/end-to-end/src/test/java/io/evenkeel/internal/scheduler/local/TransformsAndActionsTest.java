@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -426,6 +427,24 @@ class TransformsAndActionsTest {
         assertThat(session.range(0, 10).countAsync().get(1, TimeUnit.MINUTES)).isEqualTo(10);
         assertThat(session.range(0, 3).collectAsync().get(1, TimeUnit.MINUTES)).containsExactly(0L, 1L, 2L);
         assertThat(session.range(0, 3).takeAsync(2).get(1, TimeUnit.MINUTES)).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void cancellingStopsAnEndlessFlatMap(@TempDir Path scratch) throws Exception {
+        Switch started = new Switch("started " + UUID.randomUUID());
+        try (TestCluster oneSlot = TestCluster.of(1, 1, scratch)) {
+            CompletableFuture<Long> endless = oneSlot.session()
+                    .of(List.of(1))
+                    .<Long>flatMap(one -> {
+                        started.next();
+                        return () -> LongStream.iterate(0, n -> n + 1).iterator();
+                    })
+                    .countAsync();
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> started.count() > 0);
+            assertThat(endless.cancel(true)).isTrue();
+            assertThat(oneSlot.session().range(0, 10).countAsync().get(1, TimeUnit.MINUTES))
+                    .isEqualTo(10);
+        }
     }
 
     @Test
