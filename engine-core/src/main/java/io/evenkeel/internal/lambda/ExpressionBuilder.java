@@ -177,7 +177,10 @@ final class ExpressionBuilder {
                 && arguments.stream().allMatch(value -> value.type() == String.class)) {
             return equalStrings(arguments);
         } else if (owner == Objects.class
-                && method.getName().equals("requireNonNullElse")
+                && arguments.size() == 2
+                && (method.getName().equals("requireNonNullElse")
+                        || (method.getName().equals("toString")
+                                && arguments.get(0).type() == String.class))
                 && path.shapeOf(arguments.get(0)) != null
                 && arguments.get(1) instanceof Captured) {
             return arguments.get(path.findings.isNullable(arguments.get(0)) ? 1 : 0);

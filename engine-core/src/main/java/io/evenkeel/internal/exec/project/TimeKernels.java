@@ -49,6 +49,8 @@ final class TimeKernels {
             case "Instant.minus(Instant,long,ChronoUnit)" -> shifted(of, -1);
             case "Instant.plusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), 1, seconds(of.get(1)));
             case "Instant.minusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), -1, seconds(of.get(1)));
+            case "ChronoUnit.between(ChronoUnit,Instant,Instant)" -> unitsBetween(of);
+            case "Duration.compareTo(Duration,Duration)" -> order(words(of.get(0)), words(of.get(1)));
             case "Duration.toMinutes(Duration)" ->
                 new Column(ofWords(of.get(0), (seconds, nanos) -> seconds / 60), long.class);
             case "Duration.toHours(Duration)" ->
@@ -112,15 +114,45 @@ final class TimeKernels {
 
     /** Adds or subtracts an amount of a constant unit from seconds to days; returns null for any other. */
     private @Nullable Logical shifted(List<Value> operands, int sign) {
-        if (!(operands.get(2) instanceof Value.Captured constant
-                && constant.object() instanceof ChronoUnit unit
-                && EnumSet.range(ChronoUnit.SECONDS, ChronoUnit.DAYS).contains(unit))) {
+        long unit = secondsOf(operands.get(2));
+        if (unit == 0) {
             return null;
         }
-        int seconds = program.mapWith(
-                compiler.word(operands.get(1)), unit.getDuration().toSeconds(), Math::multiplyExact);
+        int seconds = program.mapWith(compiler.word(operands.get(1)), unit, Math::multiplyExact);
         return sum(
                 Instant.class, operands.get(0), sign, compiler.logical(Duration.class, seconds, program.constant(0)));
+    }
+
+    /** Counts the whole such units between two instants. */
+    private @Nullable Column unitsBetween(List<Value> operands) {
+        long unit = secondsOf(operands.get(0));
+        if (unit == 0) {
+            return null;
+        }
+        Logical span = sum(Duration.class, operands.get(2), -1, words(operands.get(1)));
+        int whole = program.map(
+                span.first(), span.second(), (seconds, nanos) -> seconds < 0 && nanos > 0 ? seconds + 1 : seconds);
+        return new Column(
+                program.mapUnless(whole, program.constant(unit), 1, (seconds, length) -> seconds / length), long.class);
+    }
+
+    /** Returns the length of a constant unit from seconds to days, and 0 for any other. */
+    private static long secondsOf(Value unit) {
+        return unit instanceof Value.Captured constant
+                        && constant.object() instanceof ChronoUnit known
+                        && EnumSet.range(ChronoUnit.SECONDS, ChronoUnit.DAYS).contains(known)
+                ? known.getDuration().toSeconds()
+                : 0;
+    }
+
+    /** Like the JDK, it returns the difference of the nanoseconds if the seconds are equal. */
+    private Column order(Logical left, Logical right) {
+        return new Column(
+                program.map(
+                        program.map(left.first(), right.first(), Long::compare),
+                        program.map(left.second(), right.second(), (one, other) -> one - other),
+                        (sign, nanos) -> sign != 0 ? sign : nanos),
+                int.class);
     }
 
     /** Adds or subtracts two values of seconds and nanoseconds. */

@@ -7,6 +7,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -18,6 +19,7 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -75,6 +77,7 @@ final class VectorizedFormatsTest {
                 hit -> String.format("%s: %d%% %020d %03d", hit.name(), hit.id(), hit.id(), hit.small()),
                 hit -> "%-5d|%x".formatted(hit.small(), hit.small()),
                 hit -> String.format(ARABIC, "%d", hit.small()),
+                hit -> Objects.toString(hit.name(), "") + hit.id(),
                 hit -> String.join("/", hit.name(), "n" + hit.id()),
                 hit -> Optional.ofNullable(hit.name())
                         .filter(name -> !name.endsWith("1"))
@@ -87,6 +90,10 @@ final class VectorizedFormatsTest {
         assertVectorized(List.of(
                 hit -> hit.time().atZone(ZONE).format(HOURS),
                 hit -> ZONED.format(hit.time()),
+                hit -> ChronoUnit.SECONDS.between(hit.time(), Instant.parse("2026-04-04T15:00:00.5Z")),
+                hit -> ChronoUnit.MINUTES.between(hit.time(), Instant.parse("2026-04-04T15:00:00Z")),
+                hit -> Duration.between(Instant.EPOCH, Instant.ofEpochMilli(hit.id() % 3_000))
+                        .compareTo(Duration.ofMillis(500)),
                 hit -> hit.time().atOffset(ZoneOffset.UTC).toLocalDateTime().format(ZONED),
                 hit -> LocalDateTime.ofInstant(hit.time(), ZONE)
                         .truncatedTo(ChronoUnit.MINUTES)
