@@ -46,7 +46,10 @@ final class TakeTopRows {
         return top;
     }
 
-    /** A later action runs the map stage of the sort again. If that is impure, it ends in a temporary cache for the sampling job. */
+    /**
+     * A later action runs the map stage of the sort again. If that is impure, it ends in a temporary cache for the
+     * sampling job.
+     */
     private static boolean isRepeatable(ExchangeNode exchange) {
         return exchange.input().determinism() != Determinism.INDETERMINATE
                 && PlanOrder.of(exchange.input(), node -> node instanceof ExchangeNode ? List.of() : node.inputs())

@@ -16,8 +16,8 @@ public final class Scale {
     }
 
     /**
-     * Returns one of {@code shares} interleaved shares of the variants, or all of them at full size. Successive turns get
-     * successive shares, so a test of a cross product still covers each value of both factors.
+     * Returns one of {@code shares} interleaved shares of the variants, or all of them at full size. Successive turns
+     * get successive shares, so a test of a cross product still covers each value of both factors.
      */
     public static <T> List<T> share(List<T> variants, int shares, int turn) {
         int step = of(shares, 1);

@@ -35,7 +35,10 @@ public sealed interface LookupTable {
         }
     }
 
-    /** Returns the copy of a {@linkplain ConstantClasses#isPlainTable plain table}; empty unless its keys are immutable values or null. */
+    /**
+     * Returns the copy of a {@linkplain ConstantClasses#isPlainTable plain table}; empty unless its keys are immutable
+     * values or null.
+     */
     static Optional<LookupTable> copyOf(Object table) {
         for (Object key : keysOf(table)) {
             if (key != null && !(key instanceof Enum<?>) && !ConstantClasses.isValue(key.getClass())) {

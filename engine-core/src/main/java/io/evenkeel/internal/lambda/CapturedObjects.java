@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.stats.Accumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -15,9 +16,9 @@ import java.util.Set;
 
 /**
  * Replaces mutable objects that lambdas capture while a stage's program is serialised. A task has its own copy of the
- * program, so the references in the stream are all that there are. If each belongs to a lambda that {@linkplain ObjectUses
- * only looks values up}, a map, set or list becomes a constant {@link LookupTable}. If they only add to an accumulator, it is
- * marked for {@link DeferredAdds}. Confined to one thread.
+ * program, so the references in the stream are all that there are. If each belongs to a lambda that {@linkplain
+ * ObjectUses only looks values up}, a map, set or list becomes a constant {@link LookupTable}. If they only add to an
+ * accumulator, it is marked for {@link DeferredAdds}. Confined to one thread.
  */
 public final class CapturedObjects {
     private final ClassLoader loader;
@@ -29,6 +30,24 @@ public final class CapturedObjects {
     /** @param loader finds the classes of the lambdas, as it does for tasks */
     public CapturedObjects(ClassLoader loader) {
         this.loader = loader;
+    }
+
+    /**
+     * Returns a lambda as a task gets it unless other code shares what it captures, and any other function as it is.
+     */
+    public static Object asInTask(Object function) {
+        SerializedLambda lambda = SerializedLambdas.of(function).orElse(null);
+        ClassLoader loader = function.getClass().getClassLoader();
+        Object replaced = lambda == null ? null : new CapturedObjects(loader).replace(lambda);
+        if (lambda == null || lambda.equals(replaced)) {
+            return function;
+        }
+        try {
+            Method factory = hostOf(lambda, loader).getDeclaredMethod("$deserializeLambda$", SerializedLambda.class);
+            return factory.trySetAccessible() ? factory.invoke(null, replaced) : function;
+        } catch (ReflectiveOperationException e) {
+            return function;
+        }
     }
 
     /** Returns what to write for an object of the stream. */
@@ -65,7 +84,10 @@ public final class CapturedObjects {
         return accumulator;
     }
 
-    /** Stops replacing the objects that other parts of the stream refer to. If it returns true, the stream must be written again. */
+    /**
+     * Stops replacing the objects that other parts of the stream refer to. If it returns true, the stream must be
+     * written again.
+     */
     public boolean excludeShared() {
         List<Object> shared = copies.entrySet().stream()
                 .filter(copy -> copy.getValue().isPresent())
@@ -93,7 +115,7 @@ public final class CapturedObjects {
         for (int i = 0; i < captured.length; i++) {
             Object value = captured[i];
             if (value != null && isCandidate(value)) {
-                host = Class.forName(lambda.getCapturingClass().replace('/', '.'), false, loader);
+                host = hostOf(lambda, loader);
                 if (ObjectUses.onlyCalls(
                         LambdaTarget.of(lambda, host),
                         i,
@@ -117,5 +139,9 @@ public final class CapturedObjects {
                         lambda.getImplMethodSignature(),
                         lambda.getInstantiatedMethodType(),
                         captured);
+    }
+
+    private static Class<?> hostOf(SerializedLambda lambda, ClassLoader loader) throws ClassNotFoundException {
+        return Class.forName(lambda.getCapturingClass().replace('/', '.'), false, loader);
     }
 }

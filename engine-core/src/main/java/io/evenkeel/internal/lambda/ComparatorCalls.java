@@ -19,8 +19,8 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Models the comparators that {@link Comparator#comparing} and its like build. The bytecode of the JDK is not followed, so
- * each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
+ * Models the comparators that {@link Comparator#comparing} and its like build. The bytecode of the JDK is not followed,
+ * so each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
  */
 final class ComparatorCalls {
     private static final Value NATURAL = new Value.Instance(Natural.class, false);
@@ -116,7 +116,10 @@ final class ComparatorCalls {
         };
     }
 
-    /** Returns the comparator in a static final field if one expression builds it from lambdas that capture nothing; otherwise null. */
+    /**
+     * Returns the comparator in a static final field if one expression builds it from lambdas that capture nothing;
+     * otherwise null.
+     */
     static @Nullable Value constant(Field field, ValueOperations values) {
         List<AbstractInsnNode> stores = field.getType() == Comparator.class && Modifier.isFinal(field.getModifiers())
                 ? ConstantFields.stores(field)

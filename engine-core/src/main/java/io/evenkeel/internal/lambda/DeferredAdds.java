@@ -12,8 +12,9 @@ import java.util.List;
 
 /**
  * Calls a function, and returns what it adds to an accumulator instead of adding it. That makes a function pure whose
- * only effects are such additions, so it may be memoised, vectorised or repeated. The caller adds the amounts of the rows
- * that it consumes. No function can notice the delay, since the accumulator is write-only. Confined to the task's thread.
+ * only effects are such additions, so it may be memoised, vectorised or repeated. The caller adds the amounts of the
+ * rows that it consumes. No function can notice the delay, since the accumulator is write-only. Confined to the task's
+ * thread.
  */
 public record DeferredAdds(SerializableFunction<Object, Object> function, LongAccumulator accumulator)
         implements SerializableFunction<Object, Object> {
@@ -79,7 +80,9 @@ public record DeferredAdds(SerializableFunction<Object, Object> function, LongAc
         }
     }
 
-    /** Other threads may add meanwhile, as those of {@code mapBlocking} do. A failure makes the caller go on row by row. */
+    /**
+     * Other threads may add meanwhile, as those of {@code mapBlocking} do. A failure makes the caller go on row by row.
+     */
     private long added() {
         try {
             return (long) ADDED_BY_THREAD.invokeExact(accumulator);

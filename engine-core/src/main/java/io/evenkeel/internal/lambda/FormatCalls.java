@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the formatting of a traced {@link ExecutionPath} into expressions whose inputs repeat, so that they can be memoised.
- * {@code String.format} and {@code String.join} become a concatenation of their pieces, and a timestamp is reduced to the
- * fields that its formatter prints. Methods return null for what they do not understand. Confined to one thread.
+ * Turns the formatting of a traced {@link ExecutionPath} into expressions whose inputs repeat, so that they can be
+ * memoised. {@code String.format} and {@code String.join} become a concatenation of their pieces, and a timestamp is
+ * reduced to the fields that its formatter prints. Methods return null for what they do not understand. Confined to one
+ * thread.
  */
 public final class FormatCalls {
     private static final int MAX_ARGUMENTS = 16;

@@ -17,9 +17,8 @@ import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
- * Proves from bytecode that a method only calls certain methods of an object, or reads it if it is an array, and lets no
- * other code get it.
- * It follows the object into static methods and lambdas. Confined to one thread.
+ * Proves from bytecode that a method only calls certain methods of an object, or reads it if it is an array, and lets
+ * no other code get it. It follows the object into static methods and lambdas. Confined to one thread.
  */
 final class ObjectUses extends BasicInterpreter {
     private static final BasicValue TRACKED = new BasicValue(Type.getType(ObjectUses.class));

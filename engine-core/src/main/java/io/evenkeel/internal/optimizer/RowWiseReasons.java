@@ -1,5 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapMultiOperator;
@@ -7,6 +10,8 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
+import io.evenkeel.internal.exec.project.CollapsedSteps;
+import io.evenkeel.internal.lambda.CapturedObjects;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -20,8 +25,13 @@ import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.record.RowClass;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +42,7 @@ final class RowWiseReasons {
 
     /** Returns one line per operator, inputs first. */
     static List<String> of(List<PlanNode> nodes) {
-        List<String> lines = new ArrayList<>();
+        Map<PlanNode, String> lines = new LinkedHashMap<>();
         ScannedBeans beans = new ScannedBeans(nodes, node -> false);
         List<Class<?>> classes = beans.classes();
         InputShape unknown = classes.isEmpty() ? null : new BeansInColumns(classes);
@@ -42,9 +52,45 @@ final class RowWiseReasons {
                 InputShape form = beans.formOf(input);
                 inputs.add(form != null ? form : unknown);
             }
-            reason(node, inputs).ifPresent(reason -> lines.add(node.callSite() + ": " + reason));
+            reason(node, inputs).ifPresent(reason -> lines.put(node, node.callSite() + ": " + reason));
+            removeCollapsed(
+                    node,
+                    lines.keySet(),
+                    input ->
+                            Optional.<InputShape>ofNullable(beans.formOf(input)).orElse(unknown));
         }
-        return lines;
+        return List.copyOf(lines.values());
+    }
+
+    /**
+     * Removes the maps and filters up to a node from the row-wise ones if a task vectorises them, alone or together.
+     */
+    private static void removeCollapsed(
+            PlanNode last, Set<PlanNode> rowWise, Function<PlanNode, @Nullable InputShape> forms) {
+        List<PipeNode> chain = new ArrayList<>();
+        PlanNode node = last;
+        while (chain.size() < CollapsedSteps.MAX_STEPS
+                && node instanceof PipeNode pipe
+                && (pipe.operator() instanceof MapOperator || pipe.operator() instanceof FilterOperator)) {
+            chain.add(0, pipe);
+            node = pipe.input();
+            if (!Collections.disjoint(rowWise, chain)
+                    && CollapsedSteps.areVectorizable(
+                            chain.stream().map(RowWiseReasons::stepInTask).toList(), forms.apply(node))) {
+                chain.forEach(rowWise::remove);
+            }
+            if (chain.size() == 1 && pipe.operator() instanceof FilterOperator) {
+                return; // its rows fit into vectors only if its input does
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the step is only analysed
+    private static RowWork.Step stepInTask(PipeNode pipe) {
+        Object function = CapturedObjects.asInTask(pipe.operator().rowFunction().orElseThrow());
+        return pipe.operator() instanceof MapOperator
+                ? new RowWork.Step((SerializableFunction<Object, Object>) function, null)
+                : new RowWork.Step(null, (SerializablePredicate<Object>) function);
     }
 
     /** Rows of unknown layout, as after a shuffle, in which the beans that the plan scans are still in columns. */
@@ -92,8 +138,7 @@ final class RowWiseReasons {
     }
 
     private static Optional<String> reason(KeyedSide side, @Nullable InputShape rows) {
-        return reason("key function", side.key(), rows, false)
-                .or(() -> reason("value function", side.value(), rows, false));
+        return reason("key function", side.key(), rows).or(() -> reason("value function", side.value(), rows));
     }
 
     private static Optional<String> reason(RowSource<?> source) {
@@ -112,9 +157,9 @@ final class RowWiseReasons {
 
     private static Optional<String> reason(Operator<?, ?> operator, @Nullable InputShape rows) {
         if (operator instanceof MapOperator<?, ?> map) {
-            return reason("function", map.function(), rows, true);
+            return reason("function", map.function(), rows);
         } else if (operator instanceof FilterOperator<?> filter) {
-            return reason("predicate", filter.predicate(), rows, true);
+            return reason("predicate", filter.predicate(), rows);
         }
         if (operator instanceof FlatMapOperator || operator instanceof MapMultiOperator) {
             return Optional.of(
@@ -127,21 +172,18 @@ final class RowWiseReasons {
     }
 
     /** The form describes the input of the whole function, so that is analysed if there is one, and otherwise each part. */
-    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows, boolean isStep) {
+    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows) {
         return Projections.userFunctions(function).stream()
                 .filter(part -> !PruneColumns.isSelection(part))
-                .flatMap(part -> problem(part, rows == null ? part : function, rows, isStep).stream())
+                .flatMap(part -> problem(part, rows == null ? part : function, rows).stream())
                 .findFirst()
                 .map(problem -> "the " + role + " " + problem);
     }
 
-    private static Optional<String> problem(
-            Object function, Object analysed, @Nullable InputShape rows, boolean isStep) {
+    private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
         if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
-        } else if (isStep
-                && FunctionKey.withSharedVariables(function).isPresent()
-                && LambdaAnalyzer.analyze(analysed, rows).isPureInTask()) {
+        } else if (FunctionKey.of(function).isEmpty() && isPureInTask(CapturedObjects.asInTask(function))) {
             return Optional.empty();
         } else if (FunctionKey.of(function).isPresent()) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is called for every row, since it " + cause);
@@ -150,5 +192,10 @@ final class RowWiseReasons {
                 function.getClass().isHidden() || function instanceof Record
                         ? "captures an object that may be mutable, or over " + FunctionKey.MAX_VALUES + " values"
                         : "is neither a lambda nor a record, so it may be mutable");
+    }
+
+    private static boolean isPureInTask(Object function) {
+        return FunctionKey.withSharedVariables(function).isPresent()
+                && LambdaAnalyzer.analyze(function, null).isPureInTask();
     }
 }

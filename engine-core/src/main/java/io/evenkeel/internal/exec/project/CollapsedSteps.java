@@ -3,16 +3,22 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.lambda.DeferredAdds;
+import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Composes consecutive maps and filters into one function, like Spark's {@code CollapseProject}. A value between them
- * that no vector can hold, such as the array of a split or an {@code Optional}, is then local to that function. It makes
- * the same calls in the same order as the steps. Stateless.
+ * that no vector can hold, such as the array of a split or an {@code Optional}, is then local to that function. It
+ * makes the same calls in the same order as the steps. Stateless.
  */
-final class CollapsedSteps {
+public final class CollapsedSteps {
+    public static final int MAX_STEPS = 8;
+
     private CollapsedSteps() {}
 
     /** A row that has passed all filters, and may itself be null. */
@@ -48,6 +54,17 @@ final class CollapsedSteps {
     /** Returns the function whose result is {@link Passed}, or null where a filter rejects the row. */
     static SerializableFunction<Object, Object> of(List<RowWork.Step> steps) {
         return compose(steps, new Pass(), null);
+    }
+
+    /**
+     * Returns whether a task may evaluate some steps together for a whole batch, provided that their results fit into
+     * vectors.
+     */
+    public static boolean areVectorizable(List<RowWork.Step> steps, @Nullable InputShape rows) {
+        SerializableFunction<Object, Object> function = of(steps);
+        return FunctionKey.withSharedVariables(function).isPresent()
+                && LambdaAnalyzer.analyze(DeferredAdds.around(function, DeferredAdds.accumulatorsOf(function)), rows)
+                        .isPureInTask();
     }
 
     /** Returns the function of a {@code flatMap} that includes the steps before it. */

@@ -6,8 +6,8 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.record.Pair;
 
 /**
- * The key and value functions of an operator as one map step. Unlike the operator's generated loop, such a step can read
- * broadcast variables and large tables. Immutable.
+ * The key and value functions of an operator as one map step. Unlike the operator's generated loop, such a step can
+ * read broadcast variables and large tables. Immutable.
  */
 public record ComputedPairs(SerializableFunction<Object, Object> key, SerializableFunction<Object, Object> value)
         implements SerializableFunction<Object, Object> {

@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the decimal digits of integers, as {@code String.valueOf}, {@code %d} and {@code %08d} do. Confined to the task's thread. */
+/**
+ * Writes the decimal digits of integers, as {@code String.valueOf}, {@code %d} and {@code %08d} do. Confined to the
+ * task's thread.
+ */
 final class IntegerStrings implements ColumnFunction {
     private static final int MAX_LENGTH = 20;
     private static final Pattern CONVERSION = Pattern.compile("%(?:0([1-9]|1\\d|20))?d");

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the function of a {@code flatMap} for {@link DeclinedRows}, which are usually malformed and have no result. It gives
- * up at one that has. Confined to the task's thread.
+ * Calls the function of a {@code flatMap} for {@link DeclinedRows}, which are usually malformed and have no result. It
+ * gives up at one that has. Confined to the task's thread.
  */
 final class RejectingCalls implements ColumnFunction {
     private final RowAssembler arguments;

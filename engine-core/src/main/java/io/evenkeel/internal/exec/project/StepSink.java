@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class StepSink implements ColumnSink {
 
-    private static final int MAX_COLLAPSED_STEPS = 8;
-
     private final RowWork.Step step;
     final ColumnSink next;
 
@@ -137,7 +135,9 @@ public abstract sealed class StepSink implements ColumnSink {
         computing = storesResults
                 ? ComputedStep.of(columns, function, encodesStrings()).orElse(null)
                 : null;
-        while (computing == null && steps.size() < MAX_COLLAPSED_STEPS && afterComputing instanceof StepSink later) {
+        while (computing == null
+                && steps.size() < CollapsedSteps.MAX_STEPS
+                && afterComputing instanceof StepSink later) {
             steps.add(later.step);
             afterComputing = later.next;
             if (storesResults && later instanceof Mapping) {

@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
 
 /**
  * The positions of the fields in a timestamp of fixed width, such as {@code dd/MMM/yyyy:HH:mm:ss Z}. It rearranges such
- * a string into ISO 8601. The layout is read from the description of a formatter, which the JDK does not specify, so a month
- * is accepted only once the formatter has parsed a sample of it to the same result. Confined to the task's thread.
+ * a string into ISO 8601. The layout is read from the description of a formatter, which the JDK does not specify, so a
+ * month is accepted only once the formatter has parsed a sample of it to the same result. Confined to the task's
+ * thread.
  */
 final class TimeLayout {
     private static final Pattern PART = Pattern.compile(
@@ -66,7 +67,10 @@ final class TimeLayout {
         this.isoLength = type == LocalDate.class ? DATE_END : type == LocalDateTime.class ? OFFSET : NAME;
     }
 
-    /** Returns the layout of the strings that a formatter parses to a date, a local timestamp or one with an offset; empty if it has none. */
+    /**
+     * Returns the layout of the strings that a formatter parses to a date, a local timestamp or one with an offset;
+     * empty if it has none.
+     */
     static Optional<TimeLayout> of(DateTimeFormatter formatter, Class<?> type) {
         TimeLayout layout = new TimeLayout(type);
         boolean isPlain = formatter.getZone() == null

@@ -13,7 +13,9 @@ public final class IndeterminatePlans {
 
     private IndeterminatePlans() {}
 
-    /** Asserts that a failure has the runner's {@code message} for that loss, and that the plan has such an operator. */
+    /**
+     * Asserts that a failure has the runner's {@code message} for that loss, and that the plan has such an operator.
+     */
     public static void assertDocumentedRefusal(EngineException failure, String message, KeyedDataset<?, ?> plan) {
         assertThat(failure).hasMessageContaining(message);
         assertThat(plan.explain())

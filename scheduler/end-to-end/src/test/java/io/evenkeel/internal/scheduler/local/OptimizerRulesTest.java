@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -335,10 +337,13 @@ class OptimizerRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theRowByRowSectionAgreesWithTheRowCounters(boolean capturesMutable) {
+    @ValueSource(ints = {0, 1, 2})
+    void theRowByRowSectionAgreesWithTheRowCounters(int table) {
+        boolean capturesMutable = table == 2;
         try (TestCluster cluster = cluster(Switch.ON, "")) {
-            List<Integer> excluded = capturesMutable ? new ArrayList<>(List.of(1)) : List.of(1);
+            Collection<Integer> excluded = List.of(
+                            List.of(1), new ArrayList<>(List.of(1)), new ArrayDeque<>(List.of(1)))
+                    .get(table);
             Dataset<?> sums = sales(cluster)
                     .filter(sale -> !excluded.contains(sale.shop()))
                     .keyBy(Sale::shop)
@@ -357,7 +362,7 @@ class OptimizerRulesTest {
     @Test
     void explainSaysWhyAnOperatorRunsRowByRow() {
         try (TestCluster cluster = cluster(Switch.ON, "")) {
-            List<Integer> mutable = new ArrayList<>(List.of(1));
+            Collection<Integer> mutable = new ArrayDeque<>(List.of(1));
             assertThat(sales(cluster).filter(sale -> sale.shop() > 1).explain()).doesNotContain("Row by row");
             assertThat(sales(cluster).filter(sale -> Math.random() < 2).explain())
                     .containsPattern("called for every row, since it calls .*random");

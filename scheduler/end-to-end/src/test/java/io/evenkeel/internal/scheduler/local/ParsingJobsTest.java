@@ -68,6 +68,7 @@ class ParsingJobsTest {
     }
 
     private void assertVectorized(Dataset<Hit> hits) {
+        assertThat(hits.explain()).doesNotContainPattern("the (function|predicate) ");
         cluster.forgetEvents();
         assertThat(hits.countByValue()).isEqualTo(expected);
         assertThat(cluster.events(EngineEvent.TaskRowsCounted.class)
@@ -83,8 +84,8 @@ class ParsingJobsTest {
                 .map(ParsingJobsTest::hit));
         assertVectorized(
                 lines.map(ParsingJobsTest::parse).filter(Optional::isPresent).map(Optional::get));
-        assertVectorized(lines.map(line -> line.split(" "))
-                .filter(fields -> fields.length == 3)
+        assertVectorized(lines.filter(line -> !line.endsWith("cut"))
+                .map(line -> line.split(" "))
                 .flatMap(fields -> List.of(hit(fields))));
     }
 
