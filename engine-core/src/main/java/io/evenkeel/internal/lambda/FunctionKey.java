@@ -19,6 +19,7 @@ import java.net.URI;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,6 +96,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
 
         /** The same for objects of ordinary classes, which can form a cycle. */
         private int objectsLeft = 32;
+
+        /** Numbers the records, since a function can tell one that it holds twice from two equal ones. */
+        private final IdentityHashMap<Object, Integer> records = new IdentityHashMap<>(4);
 
         private final List<Accumulator> accumulators = new ArrayList<>();
 
@@ -212,6 +216,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         } else if (walk.acceptsSharedVariables && value instanceof Broadcast<?> broadcast) {
             held.add(broadcast.identity());
             return true;
+        }
+        if (value instanceof Record) {
+            held.add(walk.records.computeIfAbsent(value, first -> walk.records.size()));
         }
         Optional<FunctionKey> function = value instanceof Serializable ? of(value, walk) : Optional.empty();
         function.ifPresent(held::add);

@@ -69,6 +69,11 @@ public final class LambdaAnalyzer {
         return analyze(function, null).isRemovable();
     }
 
+    /** Returns whether a function is seen to tell an object from an equal one, such as a sentinel from its copy. */
+    public static boolean comparesIdentity(Object function) {
+        return analyze(function, null).comparesIdentity();
+    }
+
     /** Returns what is proven about the side effects of a function, for any input. */
     public static Effects effects(Object function) {
         List<Class<?>> implemented = interfacesOf(function);

@@ -21,6 +21,7 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ComputedPairs;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.exec.project.StepSink;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.plan.adapt.Redirect;
 import io.evenkeel.internal.record.Records;
@@ -178,7 +179,7 @@ final class ShuffleTask {
         boolean mapsFirst = output.combiner() != null && pairs.isNeeded();
         ComputedPairs functions = mapsFirst ? new ComputedPairs(PairProjection.KEY, PairProjection.VALUE) : pairs;
         try (RowOutput encoding = open(output, functions, exchange, checksum, context, rules, spills, combineBytes)) {
-            ColumnSink sink = new Checked(encoding, context);
+            ColumnSink sink = new Checked(encoding, functions, context);
             rows.forEachRemaining(mapsFirst ? new StepSink.Mapping(pairs, sink) : sink);
             encoding.finish();
         }
@@ -188,10 +189,12 @@ final class ShuffleTask {
     private static final class Checked implements ColumnSink {
 
         private final RowOutput output;
+        private final ComputedPairs functions;
         private final TaskContext context;
         private int sinceCheck;
 
-        Checked(RowOutput output, TaskContext context) {
+        Checked(RowOutput output, ComputedPairs functions, TaskContext context) {
+            this.functions = functions;
             this.output = output;
             this.context = context;
         }
@@ -213,6 +216,12 @@ final class ShuffleTask {
         @Override
         public PartsRead partsRead() {
             return output instanceof ColumnSink columns ? columns.partsRead() : PartsRead.ALL;
+        }
+
+        @Override
+        public boolean endsInSingleRows() {
+            return LambdaAnalyzer.comparesIdentity(functions.key())
+                    || LambdaAnalyzer.comparesIdentity(functions.value());
         }
 
         @Override

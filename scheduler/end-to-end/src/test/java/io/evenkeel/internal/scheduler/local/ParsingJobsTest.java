@@ -6,6 +6,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.stats.LongAccumulator;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,9 @@ class ParsingJobsTest {
 
     record Line(String text) {}
 
-    record Hit(String page, long bytes) {}
+    record Hit(String page, long bytes) implements Serializable {}
+
+    private static final Hit MALFORMED = new Hit("", 0);
 
     @TempDir
     private Path directory;
@@ -146,5 +149,17 @@ class ParsingJobsTest {
                         .distinct()
                         .count())
                 .isEqualTo(ROWS);
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // as some programs do
+    void aSentinelKeepsItsIdentity() {
+        Dataset<Hit> hits = lines.map(line -> line.endsWith("cut") ? MALFORMED : hit(line.split(" ")));
+        assertThat(hits.filter(hit -> hit != MALFORMED).countByValue()).isEqualTo(expected);
+        assertThat(hits.keyBy(hit -> hit == MALFORMED).countByKey()).containsEntry(true, (long) BAD);
+        Hit first = new Hit("", 0);
+        for (Hit hit : List.of(first, MALFORMED)) {
+            assertThat(lines.filter(line -> hit == first).count()).isEqualTo(hit == first ? ROWS : 0);
+        }
     }
 }
