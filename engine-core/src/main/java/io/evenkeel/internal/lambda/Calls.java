@@ -50,6 +50,8 @@ final class Calls {
     /** Null if the analysis does not ask what is read. */
     private final @Nullable ContainerCalls containers;
 
+    private final StreamCalls streams = new StreamCalls(this);
+
     /** Null unless a path through the function of a {@code flatMap} is traced. */
     private final @Nullable ListTraversal traversal;
 
@@ -84,6 +86,10 @@ final class Calls {
         Method resolved = MethodResolver.resolve(owner, name + type.toMethodDescriptorString());
         if (resolved == null) {
             return findings.unknown("calls " + owner.getSimpleName() + '.' + name, arguments, type.returnType());
+        }
+        Value streamed = containers == null ? null : streams.call(owner, resolved, arguments);
+        if (streamed != null) {
+            return streamed;
         }
         return opcode == Opcodes.INVOKESTATIC || opcode == Opcodes.INVOKESPECIAL
                 ? direct(resolved, arguments)

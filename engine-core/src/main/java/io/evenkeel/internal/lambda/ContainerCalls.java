@@ -28,19 +28,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows rows through the JDK's lists, queues, iterators, streams and optionals, so that a function that sorts a group in
- * a list reads only the fields that it uses. Any call that {@link ContainerMethods} does not list reads all elements.
+ * Follows rows through the JDK's lists, queues, iterators, streams and optionals, so that a function that sorts a group
+ * in a list reads only the fields that it uses. Any call that {@link ContainerMethods} does not list reads all
+ * elements.
  *
  * <p>The elements of a collection are all the values that the function ever stores at its allocation site, in any order
  * of instructions. They are found as a fixed point: each pass over the function assumes those that the previous pass
- * found, and only a pass that finds no others is valid. Every call that is modelled here makes the function impure.
- * Confined to one thread.
+ * found, and only a pass that finds no others is valid. Every call that is modelled here makes the function impure,
+ * except adding to its own collection. Confined to one thread.
  */
 final class ContainerCalls {
     /** Stands for the elements that are not followed, because they count as read already. */
     static final Value OTHER_ELEMENT = new Computed(OtherElement.class);
 
-    private static final Value LIST_COLLECTOR = new Computed(ListCollector.class);
+    static final Value LIST_COLLECTOR = new Computed(ListCollector.class);
 
     private interface OtherElement {}
 
@@ -95,7 +96,6 @@ final class ContainerCalls {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         if (ContainerMethods.collectsToList(method)) {
-            markImpure(method);
             return LIST_COLLECTOR;
         }
         int receivers = ContainerMethods.callbacksOf(method);
@@ -104,12 +104,15 @@ final class ContainerCalls {
         }
         Effect effect = ContainerMethods.effectOf(method);
         Container container = effect == null ? null : container(method, arguments.get(0));
-        if (effect == null
-                || container == null
-                || !(container.holdsRows() || arguments.stream().anyMatch(ContainerCalls::isFollowed))) {
+        if (effect == null || container == null) {
+            return null;
+        } else if (effect == Effect.STORE && container.site() != null) {
+            findings.mayThrow();
+        } else if (container.holdsRows() || arguments.stream().anyMatch(ContainerCalls::isFollowed)) {
+            markImpure(method);
+        } else {
             return null;
         }
-        markImpure(method);
         findings.inspect(container.elements());
         Value operand = OTHER_ELEMENT;
         for (int i = 1; i < arguments.size(); i++) {
@@ -174,10 +177,12 @@ final class ContainerCalls {
 
     private void store(Container container, Value element) {
         Object site = container.site();
-        if (site != null && isFollowed(element)) {
-            stored.put(site, calls.values.merge(stored.getOrDefault(site, OTHER_ELEMENT), element));
-        } else {
+        if (site == null || !isFollowed(element)) {
             findings.consume(element);
+        }
+        // A list with other objects is no longer inert, even if they do not lead to the input.
+        if (site != null && (isFollowed(element) || (findings.isPure() && !JdkCalls.isInert(element)))) {
+            stored.put(site, calls.values.merge(stored.getOrDefault(site, OTHER_ELEMENT), element));
         }
     }
 

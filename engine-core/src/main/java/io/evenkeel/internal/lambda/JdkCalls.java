@@ -137,12 +137,24 @@ final class JdkCalls {
                 && !MethodResolver.declared(type).containsKey("toString()Ljava/lang/String;");
     }
 
-    /** Returns whether JDK code can use a value without side effects. Local containers hold only such values. */
+    /**
+     * Returns whether JDK code can use a value without side effects. Local containers hold only such values, except
+     * arrays of records.
+     */
     static boolean isInert(Value value) {
         if (value instanceof Choice choice) {
             return choice.alternatives().stream().allMatch(JdkCalls::isInert);
         }
-        return value == Special.NULL || isImmutable(value.type()) || isLocalContainer(value);
+        return value == Special.NULL || isImmutable(value.type()) || (isLocalContainer(value) && !isRecordArray(value));
+    }
+
+    static boolean isImmutableCollection(Value value) {
+        return value.equals(IMMUTABLE_COLLECTION)
+                || (value instanceof Captured && ConstantClasses.isHolder(value.type()));
+    }
+
+    static boolean isRecordArray(Value value) {
+        return value.type().isArray() && value.type().getComponentType().isRecord();
     }
 
     static boolean isLocalContainer(Value value) {
@@ -268,9 +280,9 @@ final class JdkCalls {
     Value onUnknownReceiver(Method method, List<Value> arguments) {
         Value receiver = arguments.get(0);
         String name = method.getName();
-        boolean isImmutableCollection = receiver.equals(IMMUTABLE_COLLECTION)
-                || (receiver instanceof Captured && ConstantClasses.isHolder(receiver.type()));
-        if (isImmutableCollection && LOOKUPS.contains(name) && areInert(arguments.subList(1, arguments.size()))) {
+        if (isImmutableCollection(receiver)
+                && LOOKUPS.contains(name)
+                && arguments.stream().skip(1).allMatch(JdkCalls::isSingleValue)) {
             return pure(method.getReturnType(), arguments);
         }
         return unknown(method, arguments);
@@ -315,6 +327,13 @@ final class JdkCalls {
         return isOfPlainRecord
                 ? pure(result, arguments)
                 : findings.unknown("makes the dynamic call " + call.name, arguments, result);
+    }
+
+    /** Excludes a local list, whose {@code equals} reads the object that it is compared with. */
+    private static boolean isSingleValue(Value value) {
+        return value instanceof Choice choice
+                ? choice.alternatives().stream().allMatch(JdkCalls::isSingleValue)
+                : value == Special.NULL || isImmutable(value.type());
     }
 
     private static boolean areInert(List<Value> arguments) {

@@ -392,7 +392,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         }
         findings.mayThrow();
         findings.stores(element);
-        return JdkCalls.isLocalContainer(array) && JdkCalls.isInert(element)
+        return JdkCalls.isLocalContainer(array) && (JdkCalls.isInert(element) || JdkCalls.isRecordArray(array))
                 ? values.compute(void.class, index, element)
                 : effect("writes to an array", array, index, element);
     }

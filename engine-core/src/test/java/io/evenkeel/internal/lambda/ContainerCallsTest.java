@@ -196,10 +196,10 @@ class ContainerCallsTest {
     }
 
     @Test
-    void onlyAListOfPlainValuesIsPure() {
+    void fillingAListIsPure() {
         SerializableFunction<Event, Object> ofValues = event -> new ArrayList<>().add(event.url());
         SerializableFunction<Event, Object> ofRows = event -> new ArrayList<>().add(event);
         assertThat(LambdaAnalyzer.isPure(ofValues)).isTrue();
-        assertThat(LambdaAnalyzer.isPure(ofRows)).isFalse();
+        assertThat(LambdaAnalyzer.isPure(ofRows)).isTrue();
     }
 }
