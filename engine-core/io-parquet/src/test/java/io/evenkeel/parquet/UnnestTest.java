@@ -162,13 +162,37 @@ final class UnnestTest {
                     ? Collections.singletonList(new Line(order.id(), digit.group(1), null))
                     : Collections.emptyList();
         });
-        check(Line.class, false, order -> {
+    }
+
+    @Test
+    void soDoesOneWithUpToFourResults() throws Exception {
+        check(
+                Line.class,
+                true,
+                order -> List.of(new Line(order.id(), order.coupon(), null), new Line(-order.id(), "back", null)));
+        check(Line.class, true, order -> {
+            Line line = new Line(order.id(), order.coupon(), null);
+            return order.id() < 3_000 ? List.of(line) : Arrays.asList(line, new Line(1, null, null), line);
+        });
+        check(Line.class, true, order -> {
             List<Line> lines = new ArrayList<>();
-            lines.add(new Line(order.id(), null, null));
+            if (order.coupon() == null) {
+                lines.add(new Line(order.id(), "no coupon", null));
+            }
             if (order.id() > 999) {
-                lines.add(new Line(0, null, null));
+                lines.add(new Line(order.id(), "late", null));
             }
             return lines;
+        });
+        check(Line.class, false, order -> {
+            Line line = new Line(order.id(), null, null);
+            return List.of(line, line, line, line, line);
+        });
+        check(Line.class, false, order -> {
+            Line[] lines = {new Line(order.id(), null, null), new Line(1, null, null)};
+            List<Line> view = Arrays.asList(lines);
+            lines[1] = new Line(2, null, null);
+            return view;
         });
     }
 

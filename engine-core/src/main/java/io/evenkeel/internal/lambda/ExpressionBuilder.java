@@ -8,12 +8,6 @@ import java.lang.invoke.StringConcatFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.YearMonth;
-import java.time.ZoneId;
-import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -44,10 +38,6 @@ final class ExpressionBuilder {
     /** Those from {@code ISHL} on, each of which has two. */
     private static final List<String> BITWISE = List.of("<<", ">>", ">>>", "&", "|", "^");
 
-    private static final Set<String> DATE_GETTERS =
-            Set.of("getYear", "getMonth", "getMonthValue", "getDayOfMonth", "getDayOfYear", "getDayOfWeek");
-    private static final Set<String> TIME_GETTERS = Set.of("toLocalDateTime", "toLocalDate", "getHour", "getMinute");
-
     /** In a recipe of {@code StringConcatFactory}, the place of an argument and of a further constant. */
     private static final String ARGUMENT = "\1";
 
@@ -63,6 +53,7 @@ final class ExpressionBuilder {
     final EnumOperations enums;
     final ConstantLookups lookups;
     final FormatCalls formats;
+    final TimeRewrites times = new TimeRewrites(this);
 
     private final ExecutionPath path;
     private final RegexCalls regexes;
@@ -82,6 +73,11 @@ final class ExpressionBuilder {
     /** Returns the expressions so far that are no operand of another one. */
     List<Expression> roots() {
         return List.copyOf(roots);
+    }
+
+    /** Declares that an expression fails only if another one does. */
+    void removeRoot(Expression expression) {
+        roots.remove(expression);
     }
 
     /** Declares that the expressions so far are known not to fail. */
@@ -192,7 +188,7 @@ final class ExpressionBuilder {
                 || !JdkCalls.isPure(method, arguments)) {
             return null;
         }
-        Value simpler = arguments.size() == 1 ? ofLocalTime(nameOf(method), method.getName(), arguments.get(0)) : null;
+        Value simpler = times.simplify(method, arguments);
         return simpler != null ? simpler : invocation(method, arguments);
     }
 
@@ -280,44 +276,6 @@ final class ExpressionBuilder {
         return Primitives.unbox(method.getDeclaringClass()).isPrimitive()
                 && (method.getName().endsWith("Value")
                         || (method.getName().equals("valueOf") && method.getParameterTypes()[0].isPrimitive()));
-    }
-
-    /** Reads a field of a timestamp from its local time, or from its date, of which there are few. */
-    private @Nullable Value ofLocalTime(String call, String getter, Value timestamp) {
-        boolean isMonth = call.equals("YearMonth.from");
-        boolean isOfDate = isMonth || DATE_GETTERS.contains(getter);
-        Value local = isOfDate || TIME_GETTERS.contains(getter) ? localTime(timestamp) : null;
-        if (local != null) {
-            return getter.equals("toLocalDateTime")
-                    ? local
-                    : isOfDate
-                            ? ofLocalTime(call, getter, local)
-                            : call(method(LocalDateTime.class, getter), List.of(local));
-        }
-        Value date = isOfDate && timestamp.type() == LocalDateTime.class
-                ? call(method(LocalDateTime.class, "toLocalDate"), List.of(timestamp))
-                : null;
-        return date == null
-                ? null
-                : call(
-                        isMonth
-                                ? method(YearMonth.class, getter, TemporalAccessor.class)
-                                : method(LocalDate.class, getter),
-                        List.of(date));
-    }
-
-    /** Returns the local time of an instant at a zone or offset; null for any other value. */
-    @Nullable
-    Value localTime(Value timestamp) {
-        if (!(timestamp instanceof Expression zoned
-                && (zoned.name().equals("Instant.atZone") || zoned.name().equals("Instant.atOffset")))) {
-            return null;
-        }
-        Value local = call(method(LocalDateTime.class, "ofInstant", Instant.class, ZoneId.class), zoned.operands());
-        if (local != null) {
-            roots.remove(zoned); // it fails exactly if the local time does
-        }
-        return local;
     }
 
     /** Interprets the {@code +} of strings. */

@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,11 @@ public final class FormatCalls {
         Value array = new Value.Instance(type, true);
         arrays.put(array, new ArrayList<>(Collections.nCopies(size, Value.Special.NULL)));
         return array;
+    }
+
+    /** Returns the elements of an array, or none if they are not known. Any further use of the array ends the path. */
+    List<Value> takeElements(Value array) {
+        return Objects.requireNonNullElse(arrays.remove(array), List.of());
     }
 
     /** Returns whether it has stored an element. */
@@ -184,11 +190,11 @@ public final class FormatCalls {
         if (time.type() == LocalDateTime.class) {
             return time;
         } else if (override == null) {
-            return expressions.localTime(time);
+            return expressions.times.localTime(time);
         }
         Value instant = time instanceof Value.Expression zoned
                         && zoned.operands().contains(new Value.Captured(override))
-                        && expressions.localTime(zoned) != null
+                        && expressions.times.localTime(zoned) != null
                 ? zoned.operands().get(0)
                 : time;
         return instant.type() == Instant.class

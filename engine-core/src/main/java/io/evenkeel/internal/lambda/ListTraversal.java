@@ -75,6 +75,14 @@ final class ListTraversal {
     private State state = State.UNUSED;
     private boolean hasResults;
 
+    /**
+     * The number of results that were added, and the index of the one that the path is about, or -1 if that is not
+     * decided yet.
+     */
+    private int resultCount;
+
+    private int resultIndex = -1;
+
     /** The list of the row, or the latest stream of it. */
     private Value source = Special.UNSET;
 
@@ -103,8 +111,34 @@ final class ListTraversal {
     /** Returns the result that {@link Traversed} describes; null if the function returned something else. */
     @Nullable
     Value outcome(Value returned) {
+        if (maxResults() > 1
+                && Objects.requireNonNull(path.expressions).roots().stream().anyMatch(ListTraversal::readsString)) {
+            return null; // slower than one call if it is repeated for each result
+        }
         Value result = resultForElement(returned);
         return result != null && list == Traversed.Split.STRING ? split : result;
+    }
+
+    private static boolean readsString(Value value) {
+        return value instanceof Value.Expression expression
+                ? expression.operands().stream().anyMatch(ListTraversal::readsString)
+                : value instanceof Input && value.type() == String.class;
+    }
+
+    private int maxResults() {
+        return list instanceof Traversed.Nothing few ? few.maxResults() : 1;
+    }
+
+    /** Returns the index of the result on this path, with a test for each one before it. */
+    private int resultIndex() {
+        if (resultIndex < 0) {
+            resultIndex = 0;
+            while (resultIndex < maxResults() - 1
+                    && !path.areEqual(ELEMENT, new Value.Constant(resultIndex, int.class))) {
+                resultIndex++;
+            }
+        }
+        return resultIndex;
     }
 
     private @Nullable Value resultForElement(Value returned) {
@@ -118,7 +152,7 @@ final class ListTraversal {
                 && values.isEmpty()) {
             return pair(null);
         } else if (returned instanceof Container single && single.elements() != Special.UNSET && isOfNothing()) {
-            return pair(single.elements());
+            return pair(single.elements() == Special.UNREAD ? null : single.elements());
         }
         return returned.equals(RESULTS) || returned.equals(COLLECTED) ? pair(added) : null;
     }
@@ -277,9 +311,9 @@ final class ListTraversal {
         } else if (receiver.equals(RESULTS)
                 && name.equals("add")
                 && arguments.size() == 2
-                && added == null
+                && resultCount < maxResults()
                 && (state == State.IN_LOOP || state == State.IN_CALLBACK || isOfNothing())) {
-            added = last;
+            added = resultCount++ == resultIndex() ? last : added;
             return new Value.Constant(1, boolean.class);
         }
         return null;
@@ -291,17 +325,29 @@ final class ListTraversal {
             case "Collectors.toList" -> TO_LIST;
             case "Collections.emptyList" -> new Value.Captured(List.of());
             case "Arrays.asList", "List.of", "Collections.singletonList" ->
-                !takesArray ? singleton(arguments) : chooseSplit(arguments.get(0)) ? SPLIT_LIST : null;
+                !takesArray
+                        ? literalList(arguments)
+                        : chooseSplit(arguments.get(0))
+                                ? SPLIT_LIST
+                                : literalList(Objects.requireNonNull(path.expressions)
+                                        .formats
+                                        .takeElements(arguments.get(0)));
             case "Arrays.stream", "Stream.of" ->
                 takesArray && chooseSplit(arguments.get(0)) ? streamOf(SPLIT_LIST) : null;
             default -> null;
         };
     }
 
-    private @Nullable Value singleton(List<Value> elements) {
-        return isOfNothing() && elements.size() == 1 && !path.findings.isNullable(elements.get(0))
-                ? new Container(List.class, elements.get(0), null)
-                : null;
+    /** Returns a list that has only the result of this path, or an unread one if it is too short. */
+    private @Nullable Value literalList(List<Value> elements) {
+        if (!isOfNothing()
+                || elements.isEmpty()
+                || elements.size() > maxResults()
+                || elements.stream().anyMatch(path.findings::isNullable)) {
+            return null;
+        }
+        return new Container(
+                List.class, resultIndex() < elements.size() ? elements.get(resultIndex()) : Special.UNREAD, null);
     }
 
     private @Nullable Value ofList(Calls calls, String name, Value receiver, Value argument) {

@@ -16,6 +16,9 @@ public sealed interface Traversed {
         ELEMENTS
     }
 
-    /** No list: the function returns at most one result for each row, and reads no element. */
-    record Nothing() implements Traversed {}
+    /**
+     * No list: the function returns a few results for each row. If that can be more than one, the element is the index
+     * of the result.
+     */
+    record Nothing(int maxResults) implements Traversed {}
 }

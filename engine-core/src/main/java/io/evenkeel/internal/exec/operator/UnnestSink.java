@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The input of a {@code flatMap} or {@code mapMulti}. If its function only maps and filters the elements of a list that
- * a scan has read into child vectors, or the parts of a string, or returns at most one row, the results are passed on
+ * a scan has read into child vectors, or the parts of a string, or returns a few rows, the results are passed on
  * in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink takes the results one
  * at a time. Confined to the task's thread.
  */

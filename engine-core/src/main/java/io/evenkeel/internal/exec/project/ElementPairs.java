@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Pairs each row of a batch with every element that a {@code flatMap} goes through, or once with none. Confined to the
  * task's thread.
  */
-public abstract sealed class ElementPairs permits ListPairs, SplitPairs, SinglePairs {
+public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPairs {
     /** The position of the row of each of the last pairs. */
     final int[] parents = new int[Batch.MAX_ROWS];
 
@@ -40,12 +40,12 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, SingleP
         }
         return read.stream().anyMatch(column -> types[column] == String.class)
                 ? new SplitPairs(rows, function)
-                : new SinglePairs();
+                : new IndexPairs();
     }
 
     /** Returns what to try if the function cannot be evaluated on these pairs. It is open for any batch. */
     public Optional<ElementPairs> alternative() {
-        return Optional.of(new SinglePairs());
+        return Optional.of(new IndexPairs());
     }
 
     /** Returns false if {@link #open} would, whichever rows of the batch pass its filters. */

@@ -28,7 +28,10 @@ public final class UnnestedRows {
     private final ElementPairs elements;
     private final RowForm elementForm;
     private final VectorizedFunction function;
-    private final RejectingCalls calls;
+
+    /** Null if a row can have several pairs, for each of which the function would be called. */
+    private final @Nullable RejectingCalls calls;
+
     private final RecordLoops results;
 
     /** Selects the pairs that have a result, by the first column. */
@@ -54,9 +57,13 @@ public final class UnnestedRows {
                 answers -> LambdaAnalyzer.trace(expansion, both, elements.traversed(), answers),
                 Struct.pair(new Column(0, int.class), resultForm),
                 0);
-        this.calls = new RejectingCalls(
-                rows.records().assembler(), expansion, resultForm.columns().length());
-        if (elements instanceof SinglePairs) {
+        this.calls = elements instanceof IndexPairs indexes && indexes.areSingle()
+                ? new RejectingCalls(
+                        rows.records().assembler(),
+                        expansion,
+                        resultForm.columns().length())
+                : null;
+        if (calls != null) {
             function.fallBackTo(calls);
         }
         this.results = rows.records().on(resultForm);
@@ -115,7 +122,9 @@ public final class UnnestedRows {
                             : into -> elements.load(number - width, into));
         }
         Vector[] columns = function.compute(pairs, size, allPairs, size);
-        calls.finish(columns != null);
+        if (calls != null) {
+            calls.finish(columns != null);
+        }
         if (columns == null) {
             return null;
         }

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
@@ -90,6 +91,16 @@ final class VectorizedFormatsTest {
         assertVectorized(List.of(
                 hit -> hit.time().atZone(ZONE).format(HOURS),
                 hit -> ZONED.format(hit.time()),
+                hit -> hit.time().toString().substring(5, 10),
+                hit -> hit.time()
+                        .atZone(ZoneId.of("UTC"))
+                        .truncatedTo(ChronoUnit.HOURS)
+                        .toInstant(),
+                hit -> hit.time()
+                        .atOffset(ZoneOffset.UTC)
+                        .truncatedTo(ChronoUnit.DAYS)
+                        .toLocalDateTime(),
+                hit -> hit.time().atZone(ZONE).get(ChronoField.DAY_OF_WEEK),
                 hit -> ChronoUnit.SECONDS.between(hit.time(), Instant.parse("2026-04-04T15:00:00.5Z")),
                 hit -> ChronoUnit.MINUTES.between(hit.time(), Instant.parse("2026-04-04T15:00:00Z")),
                 hit -> Duration.between(Instant.EPOCH, Instant.ofEpochMilli(hit.id() % 3_000))
@@ -101,6 +112,13 @@ final class VectorizedFormatsTest {
                 hit -> Pair.of(Instant.ofEpochMilli(hit.id()), Instant.ofEpochSecond(hit.small())),
                 hit -> OffsetDateTime.parse(hit.stamp(), APACHE).toInstant(),
                 hit -> ZonedDateTime.parse(hit.stamp(), APACHE).getHour()));
+        assertThat(isVectorized(
+                        hits(),
+                        hit -> hit.time()
+                                .atZone(ZONE)
+                                .truncatedTo(ChronoUnit.HOURS)
+                                .toInstant()))
+                .isFalse();
         assertThat(isVectorized(hits(), hit -> hit.time().atZone(ZONE).format(WITH_OFFSET)))
                 .isFalse();
         assertThat(isVectorized(hits(), hit -> hit.time().atZone(ZoneOffset.UTC).format(ZONED)))
