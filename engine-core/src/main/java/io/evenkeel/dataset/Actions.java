@@ -18,12 +18,18 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowCount;
 import io.evenkeel.internal.exec.operator.TopHeap;
+import io.evenkeel.internal.exec.project.CandidateSink;
+import io.evenkeel.internal.exec.project.ComparatorBound;
 import io.evenkeel.internal.exec.project.DynamicFilter;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.result.DriverHeap;
 import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultWriter;
+import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.plan.Projections;
@@ -36,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The per-partition part of each action. Stateless. */
 final class Actions {
@@ -110,12 +117,27 @@ final class Actions {
                 }
                 return true;
             };
-            DynamicFilter bound = new DynamicFilter(Projections.untyped(key), found -> heap.admits((K) found), null);
-            rows.forEachRemaining(key instanceof SameValue ? sink : RowWiseSink.ignoring(sink, bound));
+            SerializableFunction<Object, Object> compared =
+                    key instanceof SameValue ? comparedParts(order) : Projections.untyped(key);
+            rows.forEachRemaining(
+                    compared == null
+                            ? sink
+                            : new CandidateSink(
+                                    sink,
+                                    new DynamicFilter(
+                                            compared,
+                                            found -> heap.admits((K) found),
+                                            new ComparatorBound(order, heap::bound))));
             ResultWriter<T> smallest = new ResultWriter<>(context.codecs(), driver);
             heap.sorted().forEach(smallest::add);
             return smallest.finish();
         });
+    }
+
+    /** Returns the function from a row to the fields that a comparator reads; null if the comparator is impure. */
+    private static @Nullable SerializableFunction<Object, Object> comparedParts(SerializableComparator<?> order) {
+        Analysis analysis = LambdaAnalyzer.analyze(order, null);
+        return analysis.isPure() ? new SelectedParts(analysis.read(PartsRead.ALL)) : null;
     }
 
     /** Reduces a partition to a list of one row, or to an empty list if it has no rows. */

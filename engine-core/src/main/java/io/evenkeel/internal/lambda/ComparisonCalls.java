@@ -54,6 +54,8 @@ final class ComparisonCalls {
             "isEqual", sign -> sign == 0,
             "equals", sign -> sign == 0);
 
+    private static final Set<Class<?>> NUMBERS = Set.of(Integer.class, Long.class, Double.class);
+
     private static final Set<Class<?>> IN_LIST_TYPES = Set.of(String.class, Integer.class, Long.class);
 
     /** Each constant costs a pass over the column, and a path of the analysis. */
@@ -74,6 +76,8 @@ final class ComparisonCalls {
         Value folded = isFoldable(method, arguments) ? fold(method, arguments) : null;
         if (folded != null) {
             return folded;
+        } else if (path.expressions == null && NUMBERS.contains(owner)) {
+            return ofNumbers(name, Primitives.unbox(owner), arguments);
         } else if (name.equals("contains")
                 && arguments.size() == 2
                 && arguments.get(0) instanceof Captured captured
@@ -92,6 +96,25 @@ final class ComparisonCalls {
             return binary("compareTo", arguments.get(0), new Captured(BigDecimal.ZERO));
         }
         return GETTERS.contains(name) ? new Value.Computed(method.getReturnType()) : null;
+    }
+
+    /** Interprets {@code compare} or {@code compareTo} with a constant. A trace has kernels for these. */
+    private @Nullable Value ofNumbers(String name, Class<?> type, List<Value> arguments) {
+        if (!name.equals("compare") && !name.equals("compareTo")) {
+            return null;
+        }
+        boolean isTurned = literal(arguments.get(0)) != null;
+        Value operand = arguments.get(isTurned ? 1 : 0);
+        if (!arguments.stream().allMatch(argument -> Primitives.unbox(argument.type()) == type)
+                || !(literal(arguments.get(isTurned ? 0 : 1)) instanceof Number number)
+                || (type == double.class
+                        && number.doubleValue() == 0) // unlike the operators, these order the two zeros
+                || path.shapeOf(operand) == null
+                || path.findings.isNullable(operand)) {
+            return null;
+        }
+        Value constant = new Constant(number, type);
+        return isTurned ? path.compare(constant, operand, -1) : path.compare(operand, constant, 1);
     }
 
     /** Returns the constant that a constructor creates, or null. */

@@ -64,6 +64,12 @@ public final class LambdaAnalyzer {
         return analyze(function, null).isPure();
     }
 
+    /** Returns whether a task may evaluate a function for a whole batch, although it may read shared variables. */
+    public static boolean isPureInTask(Object function) {
+        return FunctionKey.withSharedVariables(function).isPresent()
+                && analyze(function, null).isPureInTask();
+    }
+
     /** Returns whether a function is pure and cannot throw, for any input. */
     public static boolean isRemovable(Object function) {
         return analyze(function, null).isRemovable();
@@ -95,11 +101,21 @@ public final class LambdaAnalyzer {
 
     /** Returns the tests by which a predicate decides on rows of a shape. */
     public static Decision decision(SerializablePredicate<?> predicate, InputShape rows) {
+        return decision(predicate, rows, () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES));
+    }
+
+    /** Does the same for a predicate that holds a row, which no cache may retain. */
+    public static Decision uncachedDecision(SerializablePredicate<?> predicate, InputShape rows) {
+        return decision(predicate, rows, Optional::empty);
+    }
+
+    private static Decision decision(
+            SerializablePredicate<?> predicate, InputShape rows, Supplier<Optional<FunctionKey>> key) {
         Function<Findings, Analysis> onPath =
                 findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), () -> findings);
         return cached(
                 DECISIONS,
-                () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES),
+                key,
                 List.of(rows),
                 cause -> Decision.Outcome.UNKNOWN,
                 () -> ExecutionPath.explore(rows, onPath));

@@ -90,6 +90,10 @@ final class ValueOperations {
         Class<?> box = Primitives.box(value.type());
         if (value instanceof Input input) {
             return new Input(input.path(), box, true);
+        } else if (value instanceof Value.Constant constant
+                && findings.expressions() == null
+                && box.isInstance(constant.number())) {
+            return new Value.Captured(constant.number());
         }
         return value instanceof Widened widened
                 ? new Widened(widened.source(), box)

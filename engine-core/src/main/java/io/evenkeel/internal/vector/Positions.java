@@ -50,4 +50,15 @@ public final class Positions {
         }
         return found;
     }
+
+    /** Keeps the positions whose mark is 1 rather than 0, and returns their number. */
+    public static int retainMarked(long[] marks, int[] positions, int count) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int position = positions[i];
+            positions[kept] = position;
+            kept += (int) marks[position];
+        }
+        return kept;
+    }
 }

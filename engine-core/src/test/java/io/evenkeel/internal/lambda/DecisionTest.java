@@ -95,6 +95,15 @@ class DecisionTest {
     }
 
     @Test
+    void theCompareMethodsOfNumbersPlaceNanLast() {
+        assertThat(of(sale -> Integer.compare(2, sale.id()) < 0)).isEqualTo("(id <= 2 ? F : T)");
+        assertThat(of(sale -> sale.count().compareTo(3L) < 0)).isEqualTo("(count null ? U : (count => 3 ? F : T))");
+        assertThat(of(sale -> Double.compare(sale.price(), 0.5) > 0)).isEqualTo("(price <= 0.5 ? F : T)");
+        assertThat(of(sale -> Double.compare(0.5, sale.price()) > 0)).isEqualTo("(price =>N 0.5 ? F : T)");
+        assertThat(of(sale -> Double.compare(sale.price(), 0.0) < 0)).isEqualTo("U");
+    }
+
+    @Test
     void valuesThatChangeOnTheWayAreNotCompared() {
         assertThat(of(sale -> (byte) sale.id() > 2)).isEqualTo("(other ? F : T)");
         assertThat(of(sale -> (float) sale.id() > 2)).isEqualTo("(other ? F : T)");

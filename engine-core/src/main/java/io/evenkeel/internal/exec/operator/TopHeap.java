@@ -43,8 +43,7 @@ public final class TopHeap<K, T> {
     }
 
     /** Returns the last key if the heap is full, and otherwise null. */
-    @Nullable
-    K bound() {
+    public @Nullable K bound() {
         return count > 0 && isFull() ? best.element().key() : null;
     }
 

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Rejects the rows of a batch whose first sort field comes after that of a bound, without creating their keys. The rows that remain
  * must still be compared. Confined to the task's thread.
  */
-public final class BoundFilter {
+public final class BoundFilter implements DynamicFilter.Bound {
 
     private final KeyOrder order;
     private final Supplier<@Nullable Object> bound;
@@ -26,7 +27,7 @@ public final class BoundFilter {
         this.bound = bound;
     }
 
-    /** Removes the rejected rows from some positions, and returns the number of the others. */
+    @Override
     public int narrow(ColumnRows rows, RowProjection keys, int[] positions, int count) {
         RowForm field = keys.copiedForm();
         Object limit = bound.get();
@@ -43,13 +44,7 @@ public final class BoundFilter {
         if (field instanceof RowForm.OrNull nullable) {
             markNulls(rows.columns()[nullable.number()].words(rows.end()), rows.end(), passes);
         }
-        int kept = 0;
-        for (int i = 0; i < count; i++) {
-            int position = positions[i];
-            positions[kept] = position;
-            kept += (int) passes[position];
-        }
-        return kept;
+        return Positions.retainMarked(passes, positions, count);
     }
 
     /** NaN always passes, and so do both zeros if the limit is one of them. */

@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
 public record DynamicFilter(
         SerializableFunction<Object, Object> key,
         Predicate<Object> admits,
-        @Nullable BoundFilter bound) {
+        @Nullable Bound bound) {
+    /** Tests keys without creating them. */
+    public interface Bound {
+        /** Removes the rejected rows from some positions, and returns the number of the others. */
+        int narrow(ColumnRows rows, RowProjection keys, int[] positions, int count);
+    }
 
     /** Returns a condition on the keys of pairs. */
-    public static DynamicFilter ofPairs(Predicate<Object> admits, @Nullable BoundFilter bound) {
+    public static DynamicFilter ofPairs(Predicate<Object> admits, @Nullable Bound bound) {
         return new DynamicFilter(PairProjection.KEY, admits, bound);
     }
 

@@ -17,8 +17,14 @@ public record PairProjection(RowFilter filter, RowProjection key, RowProjection 
 
     /** Returns the projection for rows like these; empty if they have to be passed on one at a time. */
     public static Optional<PairProjection> of(ColumnRows pairs) {
-        return RowProjection.of(pairs, KEY)
-                .flatMap(key -> RowProjection.of(pairs, VALUE)
-                        .flatMap(value -> RowFilter.of(pairs).map(filter -> new PairProjection(filter, key, value))));
+        return of(pairs, KEY, VALUE);
+    }
+
+    /** Does the same for any rows, given their key and value functions. */
+    static Optional<PairProjection> of(
+            ColumnRows rows, SerializableFunction<Object, Object> keyOf, SerializableFunction<Object, Object> valueOf) {
+        return RowProjection.of(rows, keyOf)
+                .flatMap(key -> RowProjection.of(rows, valueOf)
+                        .flatMap(value -> RowFilter.of(rows).map(filter -> new PairProjection(filter, key, value))));
     }
 }

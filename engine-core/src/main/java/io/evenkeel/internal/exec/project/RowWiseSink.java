@@ -18,31 +18,24 @@ public final class RowWiseSink implements ColumnSink {
     private final Sink<Object> sink;
     private final Function<ComponentReads, @Nullable BitSet> components;
     private final Supplier<PartsRead> parts;
-    private final @Nullable DynamicFilter filter;
 
     @SuppressWarnings("unchecked") // rows have the user's declared types
     private RowWiseSink(
-            Sink<?> sink,
-            Function<ComponentReads, @Nullable BitSet> components,
-            Supplier<PartsRead> parts,
-            @Nullable DynamicFilter filter) {
+            Sink<?> sink, Function<ComponentReads, @Nullable BitSet> components, Supplier<PartsRead> parts) {
         this.sink = (Sink<Object>) sink;
         this.components = components;
         this.parts = parts;
-        this.filter = filter;
     }
 
     /** Returns the sink itself if it accepts batches, and otherwise an adapter. */
     public static ColumnSink of(Sink<?> sink) {
-        return sink instanceof ColumnSink columns
-                ? columns
-                : new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL, null);
+        return sink instanceof ColumnSink columns ? columns : new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL);
     }
 
     /** Adapts a sink that passes rows on to another one without reading them, so that a scan can still prune columns. */
     public static ColumnSink before(Sink<?> sink, Sink<?> next) {
         ColumnSink reader = of(next);
-        return new RowWiseSink(sink, reader::componentsRead, reader::partsRead, null);
+        return new RowWiseSink(sink, reader::componentsRead, reader::partsRead);
     }
 
     /** Adapts a sink that only passes each row to a user function, so that a scan can prune what that does not read. */
@@ -50,8 +43,7 @@ public final class RowWiseSink implements ColumnSink {
         return new RowWiseSink(
                 sink,
                 reads -> reads.components(function),
-                () -> FunctionReads.of(function).read(PartsRead.ALL),
-                null);
+                () -> FunctionReads.of(function).read(PartsRead.ALL));
     }
 
     /** Returns a sink that only declares the parts that are read, for {@code Records.declareReader}. */
@@ -61,17 +53,7 @@ public final class RowWiseSink implements ColumnSink {
 
     /** Adapts a sink that reads only some parts of each row, so that a scan can prune the others. */
     public static ColumnSink reading(Sink<?> sink, Supplier<PartsRead> parts) {
-        return new RowWiseSink(sink, reads -> reads.both(null, parts.get()), parts, null);
-    }
-
-    /** Adapts a sink that ignores the rows that a filter rejects, so that a scan need not decode all their columns. */
-    public static ColumnSink ignoring(Sink<?> sink, DynamicFilter filter) {
-        return new RowWiseSink(sink, reads -> null, () -> PartsRead.ALL, filter);
-    }
-
-    @Override
-    public @Nullable DynamicFilter dynamicFilter() {
-        return filter;
+        return new RowWiseSink(sink, reads -> reads.both(null, parts.get()), parts);
     }
 
     @Override
