@@ -27,14 +27,20 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, List<RowWork.
             copyKeys(columns[key], into);
         }
         for (int input = 0; input < inputs.length; input++) {
-            if (inputs[input] != NONE && into.longs(input).length > 0) {
-                columns[inputs[input]].gather(into.positions, 0, into.size, into.longs(input));
-            } else if (inputs[input] != NONE) {
-                copyDoubles(columns[inputs[input]], PrimitiveKind.of(types[inputs[input]]), into, input);
-                if (kinds.get(input) == RowWork.Kind.SUMMAND) {
-                    toSummands(into.doubles(input), into.size);
-                }
+            if (inputs[input] != NONE) {
+                copyInput(columns[inputs[input]], types[inputs[input]], kinds.get(input), into, input);
             }
+        }
+    }
+
+    static void copyInput(Vector column, Class<?> type, RowWork.Kind kind, RowValues into, int input) {
+        if (kind == RowWork.Kind.LONG) {
+            column.gather(into.positions, 0, into.size, into.longs(input));
+            return;
+        }
+        copyDoubles(column, PrimitiveKind.of(type), into, input);
+        if (kind == RowWork.Kind.SUMMAND) {
+            toSummands(into.doubles(input), into.size);
         }
     }
 

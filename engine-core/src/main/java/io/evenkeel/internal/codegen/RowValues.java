@@ -208,6 +208,34 @@ public final class RowValues {
         return false;
     }
 
+    /**
+     * Copies an input of the selected rows from a column of longs or doubles. Returns false if the input needs other
+     * values.
+     */
+    public boolean copy(int input, RowForm form, Vector[] vectors) {
+        RowForm value = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
+        RowWork.Kind kind = inputs[input].kind();
+        if (!(value instanceof RowForm.Column column)
+                || column.type() != (kind == RowWork.Kind.LONG ? long.class : double.class)) {
+            return false;
+        }
+        CopiedParts.copyInput(vectors[column.number()], column.type(), kind, this, input);
+        if (form instanceof RowForm.OrNull nullable && !vectors[nullable.number()].isAlwaysSet()) {
+            setNulls(input, vectors[nullable.number()]);
+        }
+        return true;
+    }
+
+    private void setNulls(int input, Vector isPresent) {
+        long[] flags = scratch();
+        isPresent.gather(positions, 0, size, flags);
+        for (int row = 0; row < size; row++) {
+            if (flags[row] == 0) {
+                set(input, row, null);
+            }
+        }
+    }
+
     /** Returns an input of any kind as the object that {@link #set} takes. It must not be {@link #late}. */
     public @Nullable Object boxed(int input, int row) {
         return switch (inputs[input].kind()) {

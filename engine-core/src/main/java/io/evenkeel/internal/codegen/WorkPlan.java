@@ -17,14 +17,22 @@ import org.jspecify.annotations.Nullable;
  * the remaining functions. Immutable.
  *
  * @param loops null if no function has to be called
- * @param further the inputs that this loop cannot hold
+ * @param further the inputs that this loop cannot hold, or for which it would create strings
  * @param late the inputs that are left to their accumulators, by index
  */
 public record WorkPlan(
         @Nullable WorkLoops loops, CopiedParts copied, List<Further> further, Map<Integer, LateValues> late) {
 
-    /** An input with a loop of its own. */
-    public record Further(int input, Kind kind, InputLoops loops) {}
+    /**
+     * An input with a loop of its own.
+     *
+     * @param arguments the layout of the arguments of its function if that is worth vectorising; otherwise null
+     */
+    public record Further(
+            int input,
+            Kind kind,
+            InputLoops loops,
+            @Nullable RecordLoops arguments) {}
 
     /**
      * The functions that the loop calls after the steps.
@@ -65,14 +73,20 @@ public record WorkPlan(
                 late.put(i, new LateValues(records.form(), assembler, work.value(), input.function(), read.part()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnused && !late.containsKey(i);
-            called.add(isCalled && i < RowWork.MAX_INPUTS);
-            if (isCalled && i >= RowWork.MAX_INPUTS) {
+            boolean isVectorized = isCalled && isNumberOfStrings(records, input, values, read);
+            boolean isSeparate = isVectorized || i >= RowWork.MAX_INPUTS;
+            called.add(isCalled && !isSeparate);
+            if (isCalled && isSeparate) {
                 RowForm value = values.part();
                 if (value == null || !read.isPure() || read.components() == null || input.function() == null) {
                     return Optional.empty();
                 }
                 RowAssembler assembler = records.on(value).assembler(read.components());
-                further.add(new Further(i, input.kind(), InputLoops.of(assembler, input.function())));
+                further.add(new Further(
+                        i,
+                        input.kind(),
+                        InputLoops.of(assembler, input.function()),
+                        isVectorized ? records.on(value) : null));
             }
         }
         Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called, false);
@@ -87,6 +101,22 @@ public record WorkPlan(
                         records.form().types()),
                 further,
                 Map.copyOf(late)));
+    }
+
+    /**
+     * Returns whether an input is a number that a pure function computes from strings. The JIT eliminates most other
+     * objects.
+     */
+    private static boolean isNumberOfStrings(RecordLoops records, Input input, Reads values, Reads read) {
+        BitSet columns = read.components();
+        Class<?>[] types = records.form().types();
+        return records.reads().rules().eliminatesCalls()
+                && (input.kind() == Kind.LONG || input.kind() == Kind.DOUBLE || input.kind() == Kind.SUMMAND)
+                && input.function() != null
+                && values.part() != null
+                && read.isPure()
+                && columns != null
+                && columns.stream().anyMatch(column -> types[column] == String.class);
     }
 
     /** Returns the sums that share one loop, by index. One or two take less time in the loops that all programs share. */

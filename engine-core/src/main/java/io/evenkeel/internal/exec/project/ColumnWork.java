@@ -9,6 +9,7 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkPlan;
 import io.evenkeel.internal.vector.Vector;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class ColumnWork {
     private final RowWork work;
     private final WorkPlan plan;
     private final ComputedInputs inputs;
+    private final List<SeparateInput> separate;
 
     /** Creates rows with the components that the key function reads; null until a key is needed. */
     private @Nullable RowAssembler keyInput;
@@ -35,6 +37,9 @@ public final class ColumnWork {
         this.work = work;
         this.plan = plan;
         this.inputs = new ComputedInputs(records, work, plan);
+        this.separate = plan.further().stream()
+                .map(input -> new SeparateInput(input, work))
+                .toList();
         this.numbers = numbers;
     }
 
@@ -97,8 +102,8 @@ public final class ColumnWork {
         }
         plan.copied().copy(columns, into);
         inputs.leave(rows, into);
-        for (WorkPlan.Further further : plan.further()) {
-            further.loops().run(columns, into, further.input(), further.kind());
+        for (SeparateInput input : separate) {
+            input.run(rows, into);
         }
         into.measure();
         KeyNumbers present = numbers;

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +116,51 @@ class ColumnWorkTest {
             assertThat(values.longs(0)[i]).isEqualTo(2 * number);
             assertThat(values.doubles(1)[i]).isEqualTo(number / 2.0);
             assertThat(values.value(2, i)).isEqualTo(number % 5 == 0 ? null : (Object) number);
+        }
+    }
+
+    @Test
+    void numbersAreComputedFromStringsOnVectors() throws Exception {
+        List<Row> input = IntStream.range(0, ROWS)
+                .mapToObj(i -> new Row(i, i % 7 == 0 ? null : "w" + i))
+                .toList();
+        ColumnRows rows = where(TestColumns.columns(input), row -> ((Row) row).number() % 3 > 0);
+        RowWork work = new RowWork(
+                rows.steps(),
+                SameValue.function(),
+                SameValue.function(),
+                List.of(
+                        new RowWork.Input(
+                                of(row -> row.word() != null && row.word().matches("w[12]+") ? 1L : 0L),
+                                RowWork.Kind.LONG),
+                        new RowWork.Input(
+                                of(row -> row.word() == null
+                                        ? null
+                                        : (Long) Long.parseLong(row.word().substring(1))),
+                                RowWork.Kind.LONG),
+                        new RowWork.Input(
+                                of(row -> row.word() == null
+                                        ? null
+                                        : (Double) (row.word().length() / 2.0)),
+                                RowWork.Kind.SUMMAND),
+                        new RowWork.Input(
+                                of(row -> row.word() == null
+                                        ? 0L
+                                        : row.word().chars().distinct().count()),
+                                RowWork.Kind.LONG)));
+        RowValues values = new RowValues(work, 1_500);
+
+        ColumnWork.withoutKeys(rows, work).orElseThrow().run(rows, 900, 1_500, values);
+
+        assertThat(rows.records().plan(work, false, true).orElseThrow().further())
+                .hasSize(4)
+                .allMatch(further -> further.arguments() != null);
+        assertThat(values.size()).isEqualTo(1_000);
+        for (int row = 0; row < values.size(); row++) {
+            for (int i = 0; i < work.inputs().size(); i++) {
+                assertThat(values.boxed(i, row))
+                        .isEqualTo(work.inputs().get(i).function().apply(input.get(values.positions()[row])));
+            }
         }
     }
 
