@@ -35,6 +35,8 @@ import java.util.stream.IntStream;
  */
 record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
 
+    private static final int MAX_CARRIED_STATES = 3;
+
     /** Returns the pairs of a key and its states, in which a distinct count is a {@code Long}. */
     PlanNode plan(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
         List<Integer> counts = IntStream.range(0, parts.size())
@@ -44,9 +46,10 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         if (counts.size() == 1) {
             return inTwoSteps(rows, key, parts);
         } else if (Purity.isPure(key)
-                && parts.stream().allMatch(part -> Purity.isPure(part.input()))
+                && counts.stream()
+                        .allMatch(part -> Purity.isPure(parts.get(part).input()))
                 && session.materializations().isRepeatableScan(rows)) {
-            return separately(rows, key, parts, counts);
+            return separately(rows, key, parts, branches(parts, counts, needsOwnScan(parts)));
         }
         List<SerializableFunction<?, ?>> fields = new ArrayList<>(List.of(key));
         counts.forEach(part -> fields.add(parts.get(part).input()));
@@ -54,7 +57,11 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         for (int i = 0; i < counts.size(); i++) {
             ofGroups.set(counts.get(i), new Part(GroupedColumns.keyAt(i + 1, fields.size()), DistinctCount.COMBINER));
         }
-        return separately(byFields(rows, fields, parts), GroupedColumns.keyAt(0, fields.size()), ofGroups, counts);
+        return separately(
+                byFields(rows, fields, parts),
+                GroupedColumns.keyAt(0, fields.size()),
+                ofGroups,
+                branches(parts, counts, false));
     }
 
     static boolean isDistinct(Part part) {
@@ -66,16 +73,37 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         return isDistinct(part) || part.combiner().equals(DistinctSet.COUNTING);
     }
 
+    /**
+     * Returns whether the other aggregates are not computed along with the first distinct count. That shuffles their
+     * states for each distinct value, and runs row by row if one of them is impure.
+     */
+    private boolean needsOwnScan(List<Part> parts) {
+        List<Part> others = parts.stream().filter(part -> !isDistinct(part)).toList();
+        return (isGlobal && others.size() > MAX_CARRIED_STATES)
+                || !others.stream().allMatch(part -> Purity.isPure(part.input()));
+    }
+
+    /** Returns the indexes of the parts that are aggregated together, each time with at most one distinct count. */
+    private static List<List<Integer>> branches(List<Part> parts, List<Integer> counts, boolean separatesOthers) {
+        List<Integer> alone = counts.subList(separatesOthers ? 0 : 1, counts.size());
+        List<List<Integer>> branches = new ArrayList<>();
+        branches.add(IntStream.range(0, parts.size())
+                .filter(part -> !alone.contains(part))
+                .boxed()
+                .toList());
+        alone.forEach(count -> branches.add(List.of(count)));
+        return branches;
+    }
+
     private PlanNode separately(
-            PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts, List<Integer> counts) {
+            PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts, List<List<Integer>> branches) {
         List<PlanNode> results = new ArrayList<>();
-        for (int count : counts) {
-            List<Integer> places = IntStream.range(0, parts.size())
-                    .filter(part -> part == count || (results.isEmpty() && !counts.contains(part)))
-                    .boxed()
-                    .toList();
-            PlanNode states =
-                    inTwoSteps(rows, key, places.stream().map(parts::get).toList());
+        for (List<Integer> places : branches) {
+            List<Part> some = places.stream().map(parts::get).toList();
+            PlanNode states = some.stream().anyMatch(DistinctCounts::isDistinct)
+                    ? inTwoSteps(rows, key, some)
+                    : aggregate(
+                            rows, key, SameValue.function(), Combiners.untyped(new PartsCombiner<>(some)), isGlobal);
             results.add(new PipeNode(
                     session.newNode(),
                     site,
