@@ -20,7 +20,8 @@ public final class StepFusion {
         }
     }
 
-    private record InTurn(SerializableFunction<Object, Object> first, SerializableFunction<Object, Object> second)
+    /** Two maps as one. Unlike a list of them, a nest of any depth is transparent to the bytecode analysis. */
+    public record InTurn(SerializableFunction<Object, Object> first, SerializableFunction<Object, Object> second)
             implements SerializableFunction<Object, Object> {
         @Override
         public Object apply(Object row) throws Exception {

@@ -164,7 +164,7 @@ final class RowWiseReasons {
         if (operator instanceof FlatMapOperator || operator instanceof MapMultiOperator) {
             return Optional.of(
                     "the operator takes one row at a time, unless it unnests a list of a scan, splits a string"
-                            + " or returns at most one row");
+                            + " or returns at most four rows");
         }
         return operator instanceof NameOperator || operator.acceptsBatches()
                 ? Optional.empty()
@@ -183,7 +183,8 @@ final class RowWiseReasons {
     private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
         if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
-        } else if (FunctionKey.of(function).isEmpty() && isPureInTask(CapturedObjects.asInTask(function))) {
+        } else if (FunctionKey.of(function).isEmpty()
+                && LambdaAnalyzer.isPureInTask(CapturedObjects.asInTask(function))) {
             return Optional.empty();
         } else if (FunctionKey.of(function).isPresent()) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is called for every row, since it " + cause);
@@ -192,10 +193,5 @@ final class RowWiseReasons {
                 function.getClass().isHidden() || function instanceof Record
                         ? "captures an object that may be mutable, or over " + FunctionKey.MAX_VALUES + " values"
                         : "is neither a lambda nor a record, so it may be mutable");
-    }
-
-    private static boolean isPureInTask(Object function) {
-        return FunctionKey.withSharedVariables(function).isPresent()
-                && LambdaAnalyzer.analyze(function, null).isPureInTask();
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.codegen.StepFusion;
 import io.evenkeel.internal.lambda.DeferredAdds;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.InputShape;
@@ -28,14 +29,6 @@ public final class CollapsedSteps {
         @Override
         public Object apply(Object row) {
             return new Passed(row);
-        }
-    }
-
-    private record Mapped(SerializableFunction<Object, Object> function, SerializableFunction<Object, Object> rest)
-            implements SerializableFunction<Object, Object> {
-        @Override
-        public Object apply(Object row) throws Exception {
-            return rest.apply(function.apply(row));
         }
     }
 
@@ -79,7 +72,7 @@ public final class CollapsedSteps {
         for (int i = steps.size() - 1; i >= 0; i--) {
             SerializableFunction<Object, Object> function = steps.get(i).function();
             rest = function != null
-                    ? new Mapped(function, rest)
+                    ? new StepFusion.InTurn(function, rest)
                     : new Filtered(Objects.requireNonNull(steps.get(i).condition()), rest, rejected);
         }
         return rest;

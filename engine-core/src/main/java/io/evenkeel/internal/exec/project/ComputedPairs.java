@@ -13,9 +13,7 @@ public record ComputedPairs(SerializableFunction<Object, Object> key, Serializab
         implements SerializableFunction<Object, Object> {
     /** Returns whether the functions are pure, and only such a step can evaluate them for a batch. */
     public boolean isNeeded() {
-        return FunctionKey.of(this).isEmpty()
-                && FunctionKey.withSharedVariables(this).isPresent()
-                && LambdaAnalyzer.analyze(this, null).isPureInTask();
+        return FunctionKey.of(this).isEmpty() && LambdaAnalyzer.isPureInTask(this);
     }
 
     @Override
