@@ -218,6 +218,11 @@ final class LastRow {
         }
 
         @Override
+        public boolean endsInSingleRows() {
+            return sink.endsInSingleRows();
+        }
+
+        @Override
         public PartsRead partsRead() {
             return rules.prunes() ? sink.partsRead() : PartsRead.ALL;
         }

@@ -21,7 +21,6 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ComputedPairs;
 import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.exec.project.StepSink;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.plan.adapt.Redirect;
 import io.evenkeel.internal.record.Records;
@@ -179,7 +178,7 @@ final class ShuffleTask {
         boolean mapsFirst = output.combiner() != null && pairs.isNeeded();
         ComputedPairs functions = mapsFirst ? new ComputedPairs(PairProjection.KEY, PairProjection.VALUE) : pairs;
         try (RowOutput encoding = open(output, functions, exchange, checksum, context, rules, spills, combineBytes)) {
-            ColumnSink sink = new Checked(encoding, functions, context);
+            ColumnSink sink = new Checked(encoding, context);
             rows.forEachRemaining(mapsFirst ? new StepSink.Mapping(pairs, sink) : sink);
             encoding.finish();
         }
@@ -189,12 +188,11 @@ final class ShuffleTask {
     private static final class Checked implements ColumnSink {
 
         private final RowOutput output;
-        private final ComputedPairs functions;
+
         private final TaskContext context;
         private int sinceCheck;
 
-        Checked(RowOutput output, ComputedPairs functions, TaskContext context) {
-            this.functions = functions;
+        Checked(RowOutput output, TaskContext context) {
             this.output = output;
             this.context = context;
         }
@@ -220,8 +218,7 @@ final class ShuffleTask {
 
         @Override
         public boolean endsInSingleRows() {
-            return LambdaAnalyzer.comparesIdentity(functions.key())
-                    || LambdaAnalyzer.comparesIdentity(functions.value());
+            return output instanceof ColumnSink columns && columns.endsInSingleRows();
         }
 
         @Override

@@ -2,9 +2,12 @@ package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.aggregate.Aggregator;
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -157,9 +160,38 @@ class ParsingJobsTest {
         Dataset<Hit> hits = lines.map(line -> line.endsWith("cut") ? MALFORMED : hit(line.split(" ")));
         assertThat(hits.filter(hit -> hit != MALFORMED).countByValue()).isEqualTo(expected);
         assertThat(hits.keyBy(hit -> hit == MALFORMED).countByKey()).containsEntry(true, (long) BAD);
+        Aggregator<Hit, Long> malformed = FieldAggregators.countIf(hit -> hit == MALFORMED);
+        assertThat(hits.summarize(malformed)).contains((long) BAD);
+        assertThat(hits.keyBy(Hit::page).aggregate(malformed).collect()).contains(Pair.of("", (long) BAD));
         Hit first = new Hit("", 0);
         for (Hit hit : List.of(first, MALFORMED)) {
             assertThat(lines.filter(line -> hit == first).count()).isEqualTo(hit == first ? ROWS : 0);
         }
+    }
+
+    @Test
+    void impureAggregatesBesideDistinctCountsSeeEachRowOnce() {
+        String file = directory.resolve("lines").toString();
+        lines.map(Line::new).writeJson(file).saveRecords(Line.class);
+        LongAccumulator calls = cluster.session().longAccumulator("calls");
+        Dataset<List<Long>> counts = cluster.session()
+                .json(file)
+                .records(Line.class)
+                .aggregateBy(
+                        FieldAggregators.countDistinct(Line::text),
+                        FieldAggregators.countIf(line -> {
+                            calls.add(1);
+                            return line.text().endsWith("cut");
+                        }),
+                        FieldAggregators.countDistinct(line -> line.text().split(" ")[1]),
+                        (texts, cut, pages) -> List.of(texts, cut, pages));
+
+        assertThat(counts.explain()
+                        .lines()
+                        .takeWhile(line -> !line.contains("Stages"))
+                        .filter(line -> line.contains("place states")))
+                .hasSize(3);
+        assertThat(counts.collect()).containsExactly(List.of((long) ROWS, (long) BAD, 4L));
+        assertThat(calls.value()).isEqualTo(ROWS);
     }
 }
