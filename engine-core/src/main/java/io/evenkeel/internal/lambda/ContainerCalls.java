@@ -177,11 +177,12 @@ final class ContainerCalls {
 
     private void store(Container container, Value element) {
         Object site = container.site();
-        if (site == null || !isFollowed(element)) {
+        boolean follows = site != null && isFollowed(element);
+        if (!follows) {
             findings.consume(element);
         }
         // A list with other objects is no longer inert, even if they do not lead to the input.
-        if (site != null && (isFollowed(element) || (findings.isPure() && !JdkCalls.isInert(element)))) {
+        if (site != null && (follows || (findings.isPure() && !JdkCalls.isInert(element)))) {
             stored.put(site, calls.values.merge(stored.getOrDefault(site, OTHER_ELEMENT), element));
         }
     }

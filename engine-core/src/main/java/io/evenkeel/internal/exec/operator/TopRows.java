@@ -63,12 +63,7 @@ final class TopRows implements ColumnSink {
         if (columns == null) {
             return rows.push(this);
         }
-        columns.filter().forEach(rows, (positions, found) -> {
-            int candidates = filter.narrow(rows, columns.key(), positions, found);
-            for (int i = 0; i < candidates; i++) {
-                offer(rows, columns, positions[i]);
-            }
-        });
+        filter.forEachCandidate(rows, columns, position -> offer(rows, columns, position));
         return isOverLimit ? ~rows.size() : rows.size();
     }
 
@@ -78,13 +73,9 @@ final class TopRows implements ColumnSink {
     }
 
     private void offer(ColumnRows rows, PairProjection columns, int position) throws Exception {
-        try {
-            Object key = columns.key().make(rows, position);
-            if (best.admits(key)) {
-                add(new Pair<>(key, columns.value().make(rows, position)));
-            }
-        } catch (Exception e) {
-            throw rows.failedAt(position, e);
+        Object key = columns.key().make(rows, position);
+        if (best.admits(key)) {
+            add(new Pair<>(key, columns.value().make(rows, position)));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.record.Sink;
 import org.jspecify.annotations.Nullable;
@@ -43,21 +42,9 @@ public final class CandidateSink implements ColumnSink {
         if (columns == null) {
             return rows.push(sink);
         }
-        columns.filter().forEach(rows, (positions, found) -> {
-            int candidates = dynamic.narrow(rows, columns.key(), positions, found);
-            for (int i = 0; i < candidates; i++) {
-                offer(rows, columns.value(), positions[i]);
-            }
-        });
+        dynamic.forEachCandidate(
+                rows, columns, position -> sink.accept(columns.value().make(rows, position)));
         return rows.size();
-    }
-
-    private void offer(ColumnRows rows, RowProjection whole, int position) throws FailedRowException {
-        try {
-            sink.accept(whole.make(rows, position));
-        } catch (Exception e) {
-            throw rows.failedAt(position, e);
-        }
     }
 
     @Override

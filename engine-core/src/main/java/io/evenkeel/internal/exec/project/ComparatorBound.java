@@ -2,12 +2,14 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ public final class ComparatorBound implements DynamicFilter.Bound {
     private final Vector marks = new Vector();
 
     /** A scan and its sink may have the keys in different columns. */
-    private final Map<RowForm, VectorizedFilter> filters = new HashMap<>();
+    private final Map<RowForm, Optional<VectorizedFilter>> filters = new HashMap<>();
 
     /** The bound of those filters; null before the first. */
     private @Nullable Object analysed;
@@ -57,15 +59,19 @@ public final class ComparatorBound implements DynamicFilter.Bound {
         Object limit = analysed;
         int kept = count;
         if (form != null && limit != null) {
-            VectorizedFilter filter = filters.computeIfAbsent(
-                    form,
-                    unknown -> new VectorizedFilter(LambdaAnalyzer.uncachedDecision(new Before(order, limit), form)));
+            Optional<VectorizedFilter> filter = filters.computeIfAbsent(form, unknown -> analyse(limit, form));
             long[] passes = marks.open(rows.end());
-            if (filter.isUseful() && filter.mark(rows.columns(), rows.end(), passes)) {
+            if (filter.isPresent() && filter.get().mark(rows.columns(), rows.end(), passes)) {
                 kept = Positions.retainMarked(passes, positions, count);
             }
         }
         passed += kept;
         return kept;
+    }
+
+    /** Returns the filter for the keys before a limit; empty if it is not worth evaluating on vectors. */
+    private Optional<VectorizedFilter> analyse(Object limit, RowForm form) {
+        Decision decision = LambdaAnalyzer.uncachedDecision(new Before(order, limit), form);
+        return Optional.of(new VectorizedFilter(decision)).filter(VectorizedFilter::isUseful);
     }
 }

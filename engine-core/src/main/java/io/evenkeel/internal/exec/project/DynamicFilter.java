@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.FailedRowException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,5 +36,25 @@ public record DynamicFilter(
     DynamicFilter before(SerializableFunction<Object, Object> step) {
         SerializableFunction<Object, Object> ofResult = key;
         return new DynamicFilter(row -> ofResult.apply(step.apply(row)), admits, bound);
+    }
+
+    /** Takes a row of a batch by its position. */
+    @FunctionalInterface
+    public interface Candidates {
+        void accept(int position) throws Exception;
+    }
+
+    /** Passes on the rows that remain after the pending filters and {@link #narrow}, and names the one that fails. */
+    public void forEachCandidate(ColumnRows rows, PairProjection columns, Candidates target) throws FailedRowException {
+        columns.filter().forEach(rows, (positions, found) -> {
+            int count = narrow(rows, columns.key(), positions, found);
+            for (int i = 0; i < count; i++) {
+                try {
+                    target.accept(positions[i]);
+                } catch (Exception e) {
+                    throw rows.failedAt(positions[i], e);
+                }
+            }
+        });
     }
 }
