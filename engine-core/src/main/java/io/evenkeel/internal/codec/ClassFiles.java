@@ -60,7 +60,7 @@ public final class ClassFiles {
     }
 
     /** Returns the user class or interface whose code runs when a method is called on an instance of exactly this class. */
-    static Optional<Class<?>> implementor(Class<?> type, String name, String descriptor) {
+    public static Optional<Class<?>> implementor(Class<?> type, String name, String descriptor) {
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
             if (code(owner, name, descriptor).isPresent()) {
                 return Optional.of(owner);

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  *     but a later job cannot repeat the calls once the program has destroyed one.
  * @param mayThrow whether a call may end in an exception
  * @param branches whether the code that was followed has more than one path
- * @param comparesIdentity whether that code applies {@code ==} to other objects than enum constants
  */
 public record Analysis(
         PartsRead consumed,
@@ -23,15 +22,14 @@ public record Analysis(
         @Nullable String impurity,
         boolean isPureInTask,
         boolean mayThrow,
-        boolean branches,
-        boolean comparesIdentity) {
+        boolean branches) {
 
     /** Larger read sets become "everything", since they can double with each operator of a plan. */
     private static final int MAX_READ_SIZE = 1_000;
 
     /** Returns the analysis of a function about which nothing is proven. */
     static Analysis opaque(String reason) {
-        return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, false, true, true, false);
+        return new Analysis(PartsRead.ALL, Object.class, Computed.UNKNOWN, reason, false, true, true);
     }
 
     /** Returns whether calls may be memoised, reordered or repeated. */

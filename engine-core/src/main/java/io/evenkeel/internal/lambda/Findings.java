@@ -29,7 +29,7 @@ final class Findings {
     private boolean readsBroadcast;
     private boolean mayThrow;
     private boolean branches;
-    private boolean comparesIdentity;
+
     private boolean hashesElements;
     private boolean storesUnstableHash;
 
@@ -90,8 +90,7 @@ final class Findings {
                 impurity == null && readsBroadcast ? "reads a broadcast variable" : impurity,
                 impurity == null,
                 mayThrow,
-                branches,
-                comparesIdentity);
+                branches);
     }
 
     /** Records that the whole content of a value matters. */
@@ -136,11 +135,6 @@ final class Findings {
         if (path != null) {
             impure("reads an unknown value");
         }
-    }
-
-    void comparesIdentity() {
-        comparesIdentity = true;
-        impure("compares objects by identity");
     }
 
     void branches() {

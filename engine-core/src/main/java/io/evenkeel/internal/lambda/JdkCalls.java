@@ -93,6 +93,7 @@ final class JdkCalls {
             "toIdentityString",
             "toURL");
 
+    private static final Set<String> PRINTERS = Set.of("valueOf", "toString", "append");
     private static final Set<String> ENUM_METHODS = Set.of("name", "ordinal", "toString", "equals", "compareTo");
 
     static final Set<String> LOOKUPS = Set.of("contains", "containsKey", "get", "getOrDefault", "size", "isEmpty");
@@ -270,10 +271,21 @@ final class JdkCalls {
         if (!isStatic && method.getName().equals("equals") && isImmutable(owner)) {
             return true; // these compare only with instances of their own class
         }
+        if (printsArray(method, arguments)) {
+            return false;
+        }
         boolean isListed = isStatic
                 ? FUNCTION_LIBRARIES.contains(owner) || (isImmutable(owner) && owner != Locale.class)
                 : isInert(arguments.get(0));
         return isListed && areInert(arguments);
+    }
+
+    /** The string of an array contains its identity hash code. */
+    private static boolean printsArray(Method method, List<Value> arguments) {
+        return PRINTERS.contains(method.getName())
+                && method.getParameterCount() == 1
+                && method.getParameterTypes()[0] == Object.class
+                && arguments.get(arguments.size() - 1).type().isArray();
     }
 
     /** Interprets a call of a method that the receiver's class may override. */
@@ -312,6 +324,8 @@ final class JdkCalls {
         String factory = call.bsm.getOwner();
         if (factory.equals("java/lang/invoke/StringConcatFactory")) {
             return areInert(arguments)
+                            && arguments.stream()
+                                    .noneMatch(value -> value.type().isArray())
                     ? pure(result, arguments)
                     : findings.unknown("converts an object to a string", arguments, result);
         }

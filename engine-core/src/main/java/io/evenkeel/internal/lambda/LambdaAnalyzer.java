@@ -75,11 +75,6 @@ public final class LambdaAnalyzer {
         return analyze(function, null).isRemovable();
     }
 
-    /** Returns whether a function is seen to tell an object from an equal one, such as a sentinel from its copy. */
-    public static boolean comparesIdentity(Object function) {
-        return analyze(function, null).comparesIdentity();
-    }
-
     /** Returns what is proven about the side effects of a function, for any input. */
     public static Effects effects(Object function) {
         List<Class<?>> implemented = interfacesOf(function);
@@ -152,6 +147,16 @@ public final class LambdaAnalyzer {
         var untyped = (SerializableBiFunction<Object, Object, Object>) function;
         return trace(
                 (Pair<Object, Object> pair) -> untyped.apply(pair.key(), pair.value()), pairs, List.copyOf(answers));
+    }
+
+    /** Returns whether the engine can call an object. */
+    static boolean isFunction(Object object) {
+        for (Class<?> type : ENTRY_POINTS) {
+            if (type.isInstance(object)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Class<?>> interfacesOf(Object function) {

@@ -336,7 +336,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         } else if (opcode == Opcodes.PUTFIELD) {
             return fields.put(left, (FieldInsnNode) next, right, owner);
         } else if ((opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) && !isEnum(left) && !isEnum(right)) {
-            findings.comparesIdentity();
+            findings.impure("compares objects by identity");
         } else if (INTEGER_DIVISIONS.contains(opcode)
                 && !(right instanceof Value.Constant divisor && divisor.number().longValue() != 0)) {
             findings.mayThrow();

@@ -13,6 +13,7 @@ import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.project.CollapsedSteps;
 import io.evenkeel.internal.lambda.CapturedObjects;
 import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.IdentityComparisons;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -183,6 +184,8 @@ final class RowWiseReasons {
     private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
         if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
+        } else if (IdentityComparisons.areIn(function)) {
+            return Optional.of("compares objects by identity, so its whole stage runs row by row");
         } else if (FunctionKey.of(function).isEmpty()
                 && LambdaAnalyzer.isPureInTask(CapturedObjects.asInTask(function))) {
             return Optional.empty();

@@ -36,10 +36,16 @@ final class LastRow {
     private final Counter cached = new Counter();
 
     private final ColumnRules rules;
+    private boolean passesObjects;
 
     /** @param rules apply to the batches of every watched stream, since all of a task's input passes here */
     LastRow(ColumnRules rules) {
         this.rules = rules;
+    }
+
+    /** Passes rows on singly if the program compares their identity. Scans still prune columns and row groups. */
+    void prepareFor(OpenedProgram program) {
+        passesObjects = program.comparesIdentity();
     }
 
     /** Watches a stream of rows. */
@@ -201,6 +207,9 @@ final class LastRow {
 
         @Override
         public int acceptAll(ColumnRows next) throws Exception {
+            if (passesObjects) {
+                return 0;
+            }
             try {
                 long before = counter.rowWise;
                 int taken = pacer.offer(next.under(rules, sink).onPush(counter), sink);
@@ -215,11 +224,6 @@ final class LastRow {
         @Override
         public @Nullable BitSet componentsRead(ComponentReads reads) {
             return rules.prunes() ? sink.componentsRead(reads) : null;
-        }
-
-        @Override
-        public boolean endsInSingleRows() {
-            return sink.endsInSingleRows();
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.exec.broadcast.BroadcastLookup;
+import io.evenkeel.internal.lambda.IdentityComparisons;
 import io.evenkeel.stats.Accumulator;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ final class OpenedProgram {
     private int lambdas;
     private int arrays;
     private boolean hasState;
+    private boolean comparesIdentity;
 
     /** Reads a program; its accumulators start empty, and its broadcasts are read for this task. */
     OpenedProgram(byte[] bytes, ClassLoader loader, BroadcastLookup broadcasts) {
@@ -31,6 +33,7 @@ final class OpenedProgram {
     }
 
     private void see(Object value) {
+        comparesIdentity = comparesIdentity || IdentityComparisons.areIn(value);
         if (value instanceof Accumulator accumulator) {
             accumulators.add(accumulator);
         } else if (value instanceof Broadcast<?> broadcast) {
@@ -54,6 +57,11 @@ final class OpenedProgram {
 
     StageProgram program() {
         return program;
+    }
+
+    /** Returns whether any of its functions has {@link IdentityComparisons}. */
+    boolean comparesIdentity() {
+        return comparesIdentity;
     }
 
     /** Returns the accumulator copies that the program's functions add to. */

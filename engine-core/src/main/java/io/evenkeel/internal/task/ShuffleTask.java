@@ -217,11 +217,6 @@ final class ShuffleTask {
         }
 
         @Override
-        public boolean endsInSingleRows() {
-            return output instanceof ColumnSink columns && columns.endsInSingleRows();
-        }
-
-        @Override
         public boolean encodesStrings() {
             return output instanceof ColumnSink columns && columns.encodesStrings();
         }

@@ -104,6 +104,7 @@ final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext, F
         opened = copy;
         counters = new TaskCounters();
         lastRow = new LastRow(services.columnRules());
+        lastRow.prepareFor(copy);
         meter.runs();
         try {
             PipedRows piped = new PipedRows(lastRow.watch((Records<Object>) slice.open(this)), lastRow);

@@ -113,6 +113,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, 
         try (TaskBroadcasts broadcasts = services.broadcasts().forTask()) {
             checkCancelled();
             OpenedProgram program = services.programs().open(description.program(), services.loader(), broadcasts);
+            lastRow.prepareFor(program);
             meter.runs();
             TaskMemory memory = services.memory().forTask(description.attempt());
             Supplier<OpenedProgram> copies =

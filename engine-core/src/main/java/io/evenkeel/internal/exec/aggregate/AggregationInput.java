@@ -13,7 +13,6 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.vector.Batch;
@@ -254,11 +253,6 @@ class AggregationInput implements ColumnSink {
             }
         }
         return rows.size();
-    }
-
-    @Override
-    public boolean endsInSingleRows() {
-        return LambdaAnalyzer.comparesIdentity(keyOf) || CombinerInputs.compareIdentity(valueOf, combiner);
     }
 
     /** Keys are always encoded, and values unless a function of the combiner takes them as objects. */

@@ -7,7 +7,6 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.RowWork.Input;
 import io.evenkeel.internal.codegen.RowWork.Kind;
 import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.SameValue;
@@ -46,20 +45,6 @@ public final class CombinerInputs {
             }
         }
         return of(combiner).isEmpty() ? null : readers;
-    }
-
-    /** Returns whether a value function, or a combiner of its results, can tell a row from its copy. */
-    static boolean compareIdentity(SerializableFunction<Object, Object> value, Combiner<?, ?> combiner) {
-        if (LambdaAnalyzer.comparesIdentity(value)) {
-            return true;
-        } else if (combiner instanceof PartsCombiner<?> several) {
-            return several.parts().stream().anyMatch(part -> compareIdentity(part.input(), part.combiner()));
-        } else if (combiner instanceof ObjectCombiner<?, ?> own) {
-            return LambdaAnalyzer.comparesIdentity(own.add());
-        }
-        return of(combiner).orElse(List.of()).stream()
-                .map(Input::function)
-                .anyMatch(input -> input != null && LambdaAnalyzer.comparesIdentity(input));
     }
 
     /** Returns whether the combiner extracts only primitives from a value. */

@@ -28,7 +28,6 @@ public final class GlobalAggregation implements ColumnSink {
     private final SerializableFunction<Object, Object> valueOf;
     private final List<RowWork.Input> inputs;
     private final GroupedAccumulator<Object, Object> state;
-    private final Combiner<Object, Object> combiner;
     private boolean hasState;
 
     /** Evaluates the inputs on batches like the last one; null before the first batch. */
@@ -40,7 +39,6 @@ public final class GlobalAggregation implements ColumnSink {
     /** @param valueOf returns the value of a row that the combiner receives */
     public GlobalAggregation(SerializableFunction<Object, Object> valueOf, Combiner<Object, Object> combiner) {
         this.valueOf = valueOf;
-        this.combiner = combiner;
         this.inputs = CombinerInputs.of(combiner).orElse(List.of());
         this.state = combiner.accumulator();
         state.resize(1, SpareArrays.NONE);
@@ -110,10 +108,5 @@ public final class GlobalAggregation implements ColumnSink {
     @Override
     public PartsRead partsRead() {
         return CombinerInputs.partsRead(valueOf, inputs);
-    }
-
-    @Override
-    public boolean endsInSingleRows() {
-        return CombinerInputs.compareIdentity(valueOf, combiner);
     }
 }

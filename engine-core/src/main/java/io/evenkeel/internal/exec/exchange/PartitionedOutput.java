@@ -9,7 +9,6 @@ import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.vector.Batch;
@@ -90,11 +89,6 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
         return FunctionReads.of(keyFunction)
                 .read(PartsRead.ALL)
                 .and(FunctionReads.of(valueFunction).read(PartsRead.ALL));
-    }
-
-    @Override
-    public boolean endsInSingleRows() {
-        return LambdaAnalyzer.comparesIdentity(keyFunction) || LambdaAnalyzer.comparesIdentity(valueFunction);
     }
 
     @Override

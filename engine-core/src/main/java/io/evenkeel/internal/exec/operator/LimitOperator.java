@@ -121,11 +121,6 @@ public record LimitOperator<T>(long count, boolean isFinal) implements Operator<
             }
 
             @Override
-            public boolean endsInSingleRows() {
-                return next.endsInSingleRows();
-            }
-
-            @Override
             public PartsRead partsRead() {
                 return next.partsRead();
             }

@@ -63,11 +63,6 @@ public record PacedRows(Records<Object> rows, RowPacer pacer) implements Records
         }
 
         @Override
-        public boolean endsInSingleRows() {
-            return sink.endsInSingleRows();
-        }
-
-        @Override
         public PartsRead partsRead() {
             return sink.partsRead();
         }

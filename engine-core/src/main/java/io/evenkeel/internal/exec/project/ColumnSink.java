@@ -41,8 +41,7 @@ public interface ColumnSink extends Sink<Object> {
         return false;
     }
 
-    /** Returns whether it ends up with one object for each row, or compares those by identity, so that a map step
-     * does not store its results in vectors. */
+    /** Returns whether it ends up with one object for each row, so that a map need not store results in vectors. */
     default boolean endsInSingleRows() {
         return false;
     }

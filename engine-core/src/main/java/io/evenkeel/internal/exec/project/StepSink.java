@@ -7,7 +7,6 @@ import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.StepFusion;
 import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.ArrayList;
@@ -51,9 +50,6 @@ public abstract sealed class StepSink implements ColumnSink {
     private List<RowWork.Step> after = List.of();
 
     private @Nullable RecordLoops given;
-
-    /** The result of {@link #endsInSingleRows}; null until it is asked for. */
-    private @Nullable Boolean needsObjects;
 
     private StepSink(RowWork.Step step, ColumnSink next) {
         this.step = step;
@@ -198,10 +194,7 @@ public abstract sealed class StepSink implements ColumnSink {
 
     @Override
     public final boolean endsInSingleRows() {
-        if (needsObjects == null) {
-            needsObjects = next.endsInSingleRows() || LambdaAnalyzer.comparesIdentity(step.code());
-        }
-        return needsObjects;
+        return next.endsInSingleRows();
     }
 
     /** Passes on the result of a function for each row. */

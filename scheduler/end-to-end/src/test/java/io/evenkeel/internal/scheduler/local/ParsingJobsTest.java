@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +168,30 @@ class ParsingJobsTest {
         for (Hit hit : List.of(first, MALFORMED)) {
             assertThat(lines.filter(line -> hit == first).count()).isEqualTo(hit == first ? ROWS : 0);
         }
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // as some programs do
+    void aCapturedSentinelKeepsItsIdentityInEveryTask() {
+        Hit malformed = new Hit("", 0);
+        Dataset<Hit> hits = lines.union(lines).map(line -> line.endsWith("cut") ? malformed : hit(line.split(" ")));
+
+        assertThat(hits.summarize(FieldAggregators.countIf(hit -> hit == malformed)))
+                .contains(2L * BAD);
+        assertThat(hits.keyBy(hit -> hit == malformed).countByKey()).containsEntry(true, 2L * BAD);
+        assertThat(hits.flatMap(hit -> hit == malformed ? List.of(1) : List.<Integer>of())
+                        .count())
+                .isEqualTo(2L * BAD);
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // as some programs do
+    void aSentinelKeepsItsIdentityForALambdaThatUnknownCodeCalls() {
+        Dataset<Hit> malformed = lines.map(line -> line.endsWith("cut") ? MALFORMED : hit(line.split(" ")))
+                .filter(hit -> Stream.of(hit).parallel().anyMatch(each -> each == MALFORMED));
+
+        assertThat(malformed.count()).isEqualTo(BAD);
+        assertThat(malformed.explain()).contains("compares objects by identity");
     }
 
     @Test

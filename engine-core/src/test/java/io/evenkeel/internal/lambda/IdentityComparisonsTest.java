@@ -1,0 +1,71 @@
+package io.evenkeel.internal.lambda;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.function.SerializablePredicate;
+import java.time.DayOfWeek;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+@SuppressWarnings("ReferenceEquality") // the subject of the test
+class IdentityComparisonsTest {
+    private static final String MISSING = "NA";
+
+    private record Code(String name) {
+        @Override
+        public boolean equals(Object other) {
+            return this == other || (other instanceof Code code && name.equals(code.name));
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
+        }
+    }
+
+    private static final class IsMissing implements Predicate<String> {
+        @Override
+        public boolean test(String text) {
+            return isMissing(text);
+        }
+    }
+
+    private static boolean isMissing(String text) {
+        return text == MISSING;
+    }
+
+    private static boolean areIn(SerializablePredicate<String> function) {
+        return IdentityComparisons.areIn(function);
+    }
+
+    @Test
+    void findsThemBehindImpureCodeAndInCapturedObjects() {
+        Predicate<String> rule = new IsMissing();
+
+        assertThat(areIn(IdentityComparisonsTest::isMissing)).isTrue();
+        assertThat(areIn(text -> System.nanoTime() > 0 && isMissing(text))).isTrue();
+        assertThat(areIn(text -> Stream.of(text).parallel().anyMatch(each -> each == MISSING)))
+                .isTrue();
+        assertThat(areIn(rule::test)).isTrue();
+    }
+
+    @Test
+    void ignoresEnumsClassesAndTheShortcutOfEquals() {
+        assertThat(areIn(text -> DayOfWeek.valueOf(text) == DayOfWeek.MONDAY)).isFalse();
+        assertThat(areIn(text -> DayOfWeek.values()[text.length()] == DayOfWeek.values()[0]))
+                .isFalse();
+        assertThat(areIn(text -> text.getClass() == String.class)).isFalse();
+        assertThat(areIn(text -> new Code(text).equals(new Code(MISSING)))).isFalse();
+    }
+
+    @Test
+    void theStringOfAnArrayIsImpure() {
+        SerializablePredicate<String> prints = text -> {
+            Object characters = text.toCharArray();
+            return String.valueOf(characters).endsWith("0");
+        };
+
+        assertThat(LambdaAnalyzer.isPure(prints)).isFalse();
+    }
+}
