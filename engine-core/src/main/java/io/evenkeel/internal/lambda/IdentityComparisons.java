@@ -1,42 +1,56 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
-import java.lang.invoke.SerializedLambda;
+import io.evenkeel.internal.codec.ConstantClasses;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
  * Finds out whether a function can tell an object from an equal one by {@code ==}, as in a test for a sentinel. Vectors
  * hold copies, and cached loops hold another task's captured objects, so the stage of such a function passes objects.
  *
  * <p>Unlike {@link LambdaAnalyzer}, it goes on through impure code and through lambdas that are passed to unknown code.
+ * A virtual call reaches each class that the function creates, holds or finds in a constant (rapid type analysis).
  * It stays within the application: the function's jar or directory, and the packages of its organisation. Thread-safe.
  */
 public final class IdentityComparisons {
     /** Bounds the search in a jar that also contains libraries. The nearest methods come first. */
     private static final int MAX_METHODS = 300;
 
-    /** By the class of a function or of a captured object; null until it is known. */
-    private static final ClassValue<AtomicReference<@Nullable Boolean>> FOUND = new ClassValue<>() {
+    private static final int MAX_HELD_OBJECTS = 64;
+
+    /** The methods that the engine or the JDK may call on an object. */
+    private static final Set<String> CALLBACKS = Set.of(
+            "apply", "applyAsInt", "applyAsLong", "applyAsDouble", "test", "accept", "iterator", "hasNext", "next");
+
+    /** By the class of a function, and the names of the classes that it holds. */
+    private static final ClassValue<Map<Set<String>, Boolean>> FOUND = new ClassValue<>() {
         @Override
-        protected AtomicReference<@Nullable Boolean> computeValue(Class<?> type) {
-            return new AtomicReference<>();
+        protected Map<Set<String>, Boolean> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
         }
     };
 
@@ -45,46 +59,74 @@ public final class IdentityComparisons {
     private final Class<?> start;
     private final Deque<Code> open = new ArrayDeque<>();
     private final Set<MethodNode> seen = new HashSet<>();
+    private final Set<Class<?>> receivers = new LinkedHashSet<>();
+    private final Set<String> called = new HashSet<>(CALLBACKS);
 
     private IdentityComparisons(Class<?> start) {
         this.start = start;
     }
 
+    /** Returns whether {@link #areIn} examines an object. Comparators often test for the same object as a shortcut. */
+    public static boolean isUserFunction(Object part) {
+        return !isEngineOrJdk(part.getClass())
+                && (part.getClass().isHidden() || (LambdaAnalyzer.isFunction(part) && !(part instanceof Comparator)));
+    }
+
     /** Returns whether an object is a user's function that compares identities, itself or in what it captures. */
     public static boolean areIn(Object part) {
         Class<?> type = part.getClass();
-        boolean isFunction = type.isHidden() || (LambdaAnalyzer.isFunction(part) && !(part instanceof Comparator));
-        if (!isFunction || isEngineOrJdk(type)) {
+        if (!isUserFunction(part)) {
             return false;
         }
-        SerializedLambda lambda = SerializedLambdas.of(part).orElse(null);
-        for (int i = 0; lambda != null && i < lambda.getCapturedArgCount(); i++) {
-            Object held = lambda.getCapturedArg(i);
-            if (held != null
-                    && !held.getClass().isHidden()
-                    && isOfApplication(held.getClass(), type)
-                    && areIn(held.getClass(), null)) {
-                return true;
+        Set<Class<?>> held = classesIn(part);
+        Set<String> names = new HashSet<>();
+        held.forEach(each -> names.add(each.getName()));
+        return FOUND.get(type).computeIfAbsent(names, unknown -> new IdentityComparisons(type).search(part, held));
+    }
+
+    /** Returns the application's classes among the first objects that a function refers to, itself included. */
+    private static Set<Class<?>> classesIn(Object function) {
+        Set<Class<?>> classes = new LinkedHashSet<>();
+        List<@Nullable Object> objects = new ArrayList<>(List.of(function));
+        for (int i = 0; i < Math.min(objects.size(), MAX_HELD_OBJECTS); i++) {
+            Object next = objects.get(i);
+            if (next instanceof Object[] array) {
+                objects.addAll(Arrays.asList(array).subList(0, Math.min(array.length, MAX_HELD_OBJECTS)));
+            } else if (next != null
+                    && (ConstantClasses.isHolder(next.getClass()) || ConstantClasses.isPlainTable(next.getClass()))) {
+                Iterator<?> elements = (next instanceof Map<?, ?> map ? map.values() : (Collection<?>) next).iterator();
+                while (elements.hasNext() && objects.size() < MAX_HELD_OBJECTS) {
+                    objects.add(elements.next());
+                }
+            } else if (next != null && isOfApplication(next.getClass(), function.getClass())) {
+                classes.add(next.getClass());
+                addFields(next, objects);
             }
         }
-        return areIn(type, lambda);
+        return classes;
     }
 
-    private static boolean areIn(Class<?> type, @Nullable SerializedLambda lambda) {
-        Boolean found = FOUND.get(type).get();
-        if (found == null) {
-            found = new IdentityComparisons(type).search(lambda);
-            FOUND.get(type).set(found);
+    private static void addFields(Object object, List<@Nullable Object> values) {
+        try {
+            for (Class<?> owner = object.getClass(); !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
+                for (Field field : owner.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())
+                            && !JdkCalls.isImmutable(field.getType())
+                            && field.trySetAccessible()) {
+                        values.add(field.get(object));
+                    }
+                }
+            }
+        } catch (IllegalAccessException | LinkageError ignored) {
+            // The other fields stay unknown.
         }
-        return found;
     }
 
-    private boolean search(@Nullable SerializedLambda lambda) {
-        if (lambda != null) {
-            add(lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature(), start);
-        } else {
-            addAll(start);
-        }
+    private boolean search(Object function, Set<Class<?>> held) {
+        SerializedLambdas.of(function)
+                .ifPresent(lambda -> addCall(
+                        lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature(), start));
+        held.forEach(this::addReceiver);
         for (int left = MAX_METHODS; left > 0 && !open.isEmpty(); left--) {
             if (visit(open.remove())) {
                 return true;
@@ -96,34 +138,65 @@ public final class IdentityComparisons {
     private boolean visit(Code code) {
         boolean compares = false;
         for (AbstractInsnNode next : code.method().instructions) {
-            compares |= isComparison(next);
+            compares |= ComparedOperands.isComparison(next);
             if (next instanceof MethodInsnNode call) {
-                add(call.owner, call.name, call.desc, code.owner());
-            } else if (next instanceof InvokeDynamicInsnNode site
-                    && site.bsmArgs.length > 1
-                    && site.bsmArgs[1] instanceof Handle body) {
-                add(body.getOwner(), body.getName(), body.getDesc(), code.owner());
+                addCall(call.owner, call.name, call.desc, code.owner());
+            } else if (next instanceof InvokeDynamicInsnNode site) {
+                addLambda(site, code.owner());
+            } else if (next instanceof FieldInsnNode field && next.getOpcode() == Opcodes.GETSTATIC) {
+                load(field.owner, code.owner()).ifPresent(owner -> addConstants(owner, field.desc));
             }
         }
-        return compares && new Operands(code.owner()).includeValues(code.method());
+        return compares && new ComparedOperands(code.owner()).includeValues(code.method());
     }
 
-    private static boolean isComparison(AbstractInsnNode next) {
-        return next.getOpcode() == Opcodes.IF_ACMPEQ || next.getOpcode() == Opcodes.IF_ACMPNE;
-    }
-
-    private void add(String owner, String name, String descriptor, Class<?> context) {
+    /** Returns a class if it belongs to the application. */
+    private Optional<Class<?>> load(String name, Class<?> context) {
         try {
-            Class<?> type = owner.startsWith("java/") ? Object.class : ClassFiles.load(owner, context);
-            if (!isOfApplication(type, start)) {
-                return;
-            } else if (type.isAnonymousClass()) {
-                addAll(type); // like a lambda, it may be called by unknown code
-            }
-            ClassFiles.implementor(type, name, descriptor)
+            Class<?> type = name.startsWith("java/") ? Object.class : ClassFiles.load(name, context);
+            return isOfApplication(type, start) ? Optional.of(type) : Optional.empty();
+        } catch (TypeNotPresentException | LinkageError e) {
+            return Optional.empty(); // the function cannot run that code either
+        }
+    }
+
+    private void addCall(String owner, String name, String descriptor, Class<?> context) {
+        Optional<Class<?>> type = load(owner, context);
+        if (name.equals("<init>")) {
+            type.ifPresent(this::addReceiver);
+        } else if (called.add(name)) {
+            receivers.forEach(this::addCalledMethods);
+        }
+        try {
+            type.flatMap(declared -> ClassFiles.implementor(declared, name, descriptor))
                     .ifPresent(at -> ClassFiles.code(at, name, descriptor).ifPresent(method -> add(at, method)));
-        } catch (TypeNotPresentException | LinkageError ignored) {
-            // The function cannot run that code either.
+        } catch (LinkageError ignored) {
+            // One of its methods names a missing class, so default methods cannot be listed.
+        }
+    }
+
+    private void addLambda(InvokeDynamicInsnNode site, Class<?> context) {
+        if (site.bsmArgs.length > 1 && site.bsmArgs[1] instanceof Handle body) {
+            addCall(body.getOwner(), body.getName(), body.getDesc(), context);
+        }
+    }
+
+    /** Adds the objects that a static initialiser creates, and its lambdas of a field's type. */
+    private void addConstants(Class<?> owner, String fieldType) {
+        for (AbstractInsnNode next : ClassFiles.code(owner, "<clinit>", "()V")
+                .map(method -> method.instructions)
+                .orElseGet(InsnList::new)) {
+            if (next instanceof MethodInsnNode call && call.name.equals("<init>")) {
+                load(call.owner, owner).ifPresent(this::addReceiver);
+            } else if (next instanceof InvokeDynamicInsnNode site && site.desc.endsWith(')' + fieldType)) {
+                addLambda(site, owner);
+            }
+        }
+    }
+
+    private void addReceiver(Class<?> type) {
+        if (receivers.add(type)) {
+            addCalledMethods(type);
         }
     }
 
@@ -135,10 +208,12 @@ public final class IdentityComparisons {
         }
     }
 
-    private void addAll(Class<?> type) {
+    private void addCalledMethods(Class<?> type) {
         for (Class<?> owner = type; owner != null && !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
             for (MethodNode method : ClassFiles.allCode(owner)) {
-                add(owner, method);
+                if (called.contains(method.name) && !Modifier.isStatic(method.access)) {
+                    add(owner, method);
+                }
             }
         }
     }
@@ -162,58 +237,5 @@ public final class IdentityComparisons {
         String name = type.getPackageName();
         int end = name.indexOf('.', name.indexOf('.') + 1);
         return end < 0 ? name : name.substring(0, end);
-    }
-
-    /** Infers the declared types of the operands of a method's comparisons. */
-    private static final class Operands extends BasicInterpreter {
-        private final Class<?> owner;
-        private boolean found;
-
-        Operands(Class<?> owner) {
-            super(Opcodes.ASM9);
-            this.owner = owner;
-        }
-
-        /** Returns whether any comparison is of objects of which there can be copies. */
-        boolean includeValues(MethodNode method) {
-            try {
-                new Analyzer<>(this).analyze(Type.getInternalName(owner), method);
-                return found;
-            } catch (AnalyzerException | LinkageError e) {
-                return true;
-            }
-        }
-
-        @Override
-        public BasicValue newValue(@Nullable Type type) {
-            return type != null && type.getSort() >= Type.ARRAY ? new BasicValue(type) : super.newValue(type);
-        }
-
-        @Override
-        public BasicValue binaryOperation(AbstractInsnNode next, BasicValue left, BasicValue right)
-                throws AnalyzerException {
-            found |= isComparison(next) && !isUnique(left.getType()) && !isUnique(right.getType());
-            return next.getOpcode() == Opcodes.AALOAD && left.getType().getSort() == Type.ARRAY
-                    ? newValue(Type.getType(left.getType().getDescriptor().substring(1)))
-                    : super.binaryOperation(next, left, right);
-        }
-
-        private boolean isUnique(Type type) {
-            if (type.equals(NULL_TYPE)) {
-                return true;
-            }
-            Class<?> loaded = ClassFiles.load(type, owner);
-            return Enum.class.isAssignableFrom(loaded) || loaded == Class.class;
-        }
-
-        @Override
-        public BasicValue merge(BasicValue one, BasicValue other) {
-            if (one.equals(other) || !one.isReference() || !other.isReference()) {
-                return super.merge(one, other);
-            } else if (one.getType().equals(NULL_TYPE)) {
-                return other;
-            }
-            return other.getType().equals(NULL_TYPE) ? one : BasicValue.REFERENCE_VALUE;
-        }
     }
 }

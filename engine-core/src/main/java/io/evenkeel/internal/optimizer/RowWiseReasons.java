@@ -76,6 +76,9 @@ final class RowWiseReasons {
             chain.add(0, pipe);
             node = pipe.input();
             if (!Collections.disjoint(rowWise, chain)
+                    && chain.stream()
+                            .noneMatch(step -> IdentityComparisons.areIn(
+                                    step.operator().rowFunction().orElseThrow()))
                     && CollapsedSteps.areVectorizable(
                             chain.stream().map(RowWiseReasons::stepInTask).toList(), forms.apply(node))) {
                 chain.forEach(rowWise::remove);

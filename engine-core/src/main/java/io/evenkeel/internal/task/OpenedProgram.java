@@ -18,22 +18,26 @@ final class OpenedProgram {
 
     private final byte[] bytes;
     private final List<Accumulator> accumulators = new ArrayList<>();
+    private final List<Object> functions = new ArrayList<>();
+    private final boolean comparesIdentity;
     private final BroadcastLookup broadcasts;
     private final StageProgram program;
     private int lambdas;
     private int arrays;
     private boolean hasState;
-    private boolean comparesIdentity;
 
     /** Reads a program; its accumulators start empty, and its broadcasts are read for this task. */
     OpenedProgram(byte[] bytes, ClassLoader loader, BroadcastLookup broadcasts) {
         this.bytes = bytes;
         this.broadcasts = broadcasts;
         this.program = (StageProgram) JavaBytes.read(bytes, loader, this::see);
+        this.comparesIdentity = functions.stream().anyMatch(IdentityComparisons::areIn);
     }
 
     private void see(Object value) {
-        comparesIdentity = comparesIdentity || IdentityComparisons.areIn(value);
+        if (IdentityComparisons.isUserFunction(value)) {
+            functions.add(value);
+        }
         if (value instanceof Accumulator accumulator) {
             accumulators.add(accumulator);
         } else if (value instanceof Broadcast<?> broadcast) {

@@ -167,6 +167,9 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     /** Returns what subtasks may run of some operators. */
     @SuppressWarnings("ReferenceEquality") // equal operators may be in several steps, and equals may be the user's
     Optional<SubtaskPlan> plan(List<Operator<Object, Object>> operators, boolean endsInOutput) {
+        if (opened.comparesIdentity()) {
+            return Optional.empty(); // a subtask has its own copy of a captured sentinel
+        }
         List<Step> all = opened.program().steps();
         List<Integer> steps = new ArrayList<>();
         for (Operator<Object, Object> operator : operators) {

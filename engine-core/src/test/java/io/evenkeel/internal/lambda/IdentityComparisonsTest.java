@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializablePredicate;
 import java.time.DayOfWeek;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,13 @@ import org.junit.jupiter.api.Test;
 class IdentityComparisonsTest {
     private static final String MISSING = "NA";
 
+    private static final Predicate<String> CONSTANT_RULE = new IsMissing();
+
     private record Code(String name) {
+        Code with(String other) {
+            return other == name ? this : new Code(other);
+        }
+
         @Override
         public boolean equals(Object other) {
             return this == other || (other instanceof Code code && name.equals(code.name));
@@ -48,6 +55,18 @@ class IdentityComparisonsTest {
         assertThat(areIn(text -> Stream.of(text).parallel().anyMatch(each -> each == MISSING)))
                 .isTrue();
         assertThat(areIn(rule::test)).isTrue();
+    }
+
+    @Test
+    void followsVirtualCallsToTheClassesThatAFunctionCanReach() {
+        List<Predicate<String>> rules = List.of(new IsMissing());
+        Code code = new Code("");
+
+        assertThat(areIn(text -> CONSTANT_RULE.test(text))).isTrue();
+        assertThat(areIn(text -> rules.get(0).test(text))).isTrue();
+        assertThat(areIn(text -> Stream.of(text).anyMatch(new IsMissing()))).isTrue();
+        assertThat(areIn(text -> code.with(text).name().isEmpty())).isTrue();
+        assertThat(areIn(text -> code.name().equals(text))).isFalse();
     }
 
     @Test
