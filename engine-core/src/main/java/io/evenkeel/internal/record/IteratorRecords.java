@@ -16,6 +16,7 @@ public final class IteratorRecords<T> implements Records<T> {
 
     private static final Closeable NOTHING = () -> {};
 
+    private final Runnable onRow;
     private Iterator<? extends T> rows;
     private Closeable source;
     private boolean hasEnded;
@@ -27,6 +28,12 @@ public final class IteratorRecords<T> implements Records<T> {
 
     /** Creates rows whose source is closed with them. */
     public IteratorRecords(Iterator<? extends T> rows, Closeable source) {
+        this(rows, source, () -> {});
+    }
+
+    /** Does the same, and calls {@code onRow} whenever it looks for a row. */
+    public IteratorRecords(Iterator<? extends T> rows, Closeable source, Runnable onRow) {
+        this.onRow = onRow;
         this.rows = rows;
         this.source = source;
     }
@@ -52,6 +59,7 @@ public final class IteratorRecords<T> implements Records<T> {
 
     /** Never asks an iterator that has ended: it may have closed its resource, or start again. */
     private boolean hasNext() {
+        onRow.run();
         if (!hasEnded && !rows.hasNext()) {
             hasEnded = true;
         }

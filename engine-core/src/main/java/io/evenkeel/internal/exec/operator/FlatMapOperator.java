@@ -63,9 +63,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         private static final Set<Class<?>> PLAIN_LISTS =
                 Set.of(ArrayList.class, Arrays.asList().getClass(), List.of().getClass());
 
-        private static final int ROWS_PER_CANCELLATION_CHECK = 1 << 12;
-
-        private final TaskContext context;
+        private final CancellationCheck cancellation;
         private final RowPacer pacer;
 
         private final Records<I> input;
@@ -85,7 +83,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
                 SerializableFunction<? super I, ? extends Iterable<? extends O>> function,
                 RowPacer pacer,
                 TaskContext context) {
-            this.context = context;
+            this.cancellation = new CancellationCheck(context);
             this.pacer = pacer;
             this.input = input;
             this.function = function;
@@ -142,11 +140,9 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
             taken = 0;
         }
 
-        /** The source cannot notice a cancellation while one of its rows is being expanded. */
         private void countRow() {
-            if (++taken % ROWS_PER_CANCELLATION_CHECK == 0) {
-                context.checkCancelled();
-            }
+            taken++;
+            cancellation.run();
         }
 
         private boolean drain(Sink<? super O> sink) throws Exception {

@@ -36,7 +36,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
     @Override
     public Records<O> open(Records<I> input, TaskContext context) {
-        return new Multiplied<>(input, function, null);
+        return new Multiplied<>(input, function, null, new CancellationCheck(context));
     }
 
     /** A vectorised equivalent of the function. */
@@ -54,7 +54,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
     /** Returns the function's output rows, using a vectorised equivalent for columnar input. */
     public static <I, O> Records<O> opened(
             Records<I> input, SerializableBiConsumer<? super I, ? super Consumer<O>> function, InColumns columns) {
-        return new Multiplied<>(input, function, columns);
+        return new Multiplied<>(input, function, columns, () -> {});
     }
 
     private static final class Multiplied<I, O> implements Records<O>, UnnestSink.RowByRow {
@@ -62,6 +62,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         private final Records<I> input;
         private final SerializableBiConsumer<? super I, ? super Consumer<O>> function;
         private final @Nullable InColumns columns;
+        private final Runnable onRow;
 
         /** The unconsumed output of the last input row; wrapped, since rows may be null. */
         private final Deque<Optional<O>> pending = new ArrayDeque<>();
@@ -71,7 +72,9 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         Multiplied(
                 Records<I> input,
                 SerializableBiConsumer<? super I, ? super Consumer<O>> function,
-                @Nullable InColumns columns) {
+                @Nullable InColumns columns,
+                Runnable onRow) {
+            this.onRow = onRow;
             this.input = input;
             this.function = function;
             this.columns = columns;
@@ -113,7 +116,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                     return false;
                 }
             }
-            Pushing<O> pushing = new Pushing<>(sink, this::buffer);
+            Pushing<O> pushing = new Pushing<>(sink, this::buffer, onRow);
             Sink<I> each = row -> {
                 function.accept(row, pushing);
                 pushing.rethrow();
@@ -181,17 +184,20 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
         private final Sink<? super O> sink;
         private final Consumer<O> keep;
+        private final Runnable onRow;
         private boolean enough;
         private @Nullable O example;
         private Optional<Exception> failure = Optional.empty();
 
-        Pushing(Sink<? super O> sink, Consumer<O> keep) {
+        Pushing(Sink<? super O> sink, Consumer<O> keep, Runnable onRow) {
+            this.onRow = onRow;
             this.sink = sink;
             this.keep = keep;
         }
 
         @Override
         public void accept(O row) {
+            onRow.run();
             if (failure.isPresent()) {
                 return;
             }

@@ -29,6 +29,8 @@ public record PartitionOperator<I, O>(
     public Records<O> open(Records<I> input, TaskContext context) throws Exception {
         input.declareReader(RowWiseSink.reading(FunctionReads.ofPartition(function)));
         return new IteratorRecords<O>(
-                function.apply(context.partition().value(), new PulledRows<>(input)), input::close);
+                function.apply(context.partition().value(), new PulledRows<>(input)),
+                input::close,
+                new CancellationCheck(context));
     }
 }

@@ -436,6 +436,24 @@ class OperatorsTest {
         assertThat(records.tryAdvance(row -> true)).isFalse();
     }
 
+    @Test
+    void aCancelledTaskStopsWithinTheResultsOfOneCall() throws Exception {
+        RecordedTask task = new RecordedTask(0, 0);
+        task.cancel();
+        List<Integer> many = Collections.nCopies(10_000, 1);
+        List<Operator<Integer, Integer>> operators = List.of(
+                new FlatMapOperator<>(row -> many),
+                new MapMultiOperator<Integer, Integer>((row, results) -> many.forEach(results)),
+                new PartitionOperator<>("mapPartitions", (index, rows) -> many.iterator()));
+
+        for (Operator<Integer, Integer> operator : operators) {
+            try (Records<Integer> rows =
+                    operator.open(new IteratorRecords<>(List.of(0).iterator()), task)) {
+                assertThatThrownBy(() -> rows.forEachRemaining(row -> true)).hasMessageContaining("cancelled");
+            }
+        }
+    }
+
     private static Records<Integer> endless() {
         Records<Integer> one = new IteratorRecords<>(List.of(0).iterator());
         return new FlatMapOperator<Integer, Integer>(OperatorsTest::countingFrom).open(one, new RecordedTask(0, 0));
