@@ -4,13 +4,13 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.Utf8Strings;
+import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.io.api.Binary;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes byte arrays of variable or fixed length. An entry of a vector's dictionary is looked up once per column chunk, however
@@ -50,12 +50,7 @@ final class BinaryEncoder extends ValueEncoder {
     /** The last values of the open page, which have no ids yet. Looking up many at a time overlaps the cache misses. */
     private Dictionary pending = Dictionary.flat(BYTES, 0, 0);
 
-    private final Vector pendingIds = new Vector();
-
-    /** For each id of one source dictionary, the id of its entry plus 1, or 0. */
-    private int[] translated = {};
-
-    private @Nullable Dictionary source;
+    private final Vector sourceIds = new Vector();
 
     /** @param isSigned whether the values are big-endian integers of one length, and are ordered as such */
     BinaryEncoder(int fixedLength, boolean isSigned) {
@@ -78,33 +73,62 @@ final class BinaryEncoder extends ValueEncoder {
         plain.writeLong(low);
     }
 
-    /** Adds an entry of a UTF-8 dictionary. Returns false, having added nothing, if it has an unpaired surrogate. */
-    boolean add(Dictionary strings, int id) {
-        int length = strings.length(id);
-        boolean translates = usesDictionary() && !strings.isFlat() && strings.size() <= MAX_TRANSLATED;
-        if (translates && (strings != source || id >= translated.length)) {
-            translated = strings == source ? Arrays.copyOf(translated, 2 * strings.size()) : new int[strings.size()];
-            source = strings;
-        }
-        if (translates && pending.size() > 1) {
+    /** Adds the non-null strings in a range, up to the first with an unpaired surrogate. Returns where it stopped. */
+    int addAll(FieldValues field, Dictionary strings, int from, int to) {
+        if (pending.size() > 1) {
             lookUpPending();
         }
-        if (translates && translated[id] != 0) {
-            append(translated[id] - 1, length);
-            return true;
+        long[] ids = sourceIds.open(to - from);
+        int size = 0;
+        int length = 0;
+        int row = from;
+        for (; row < to; row++) {
+            if (!field.isNull(row)) {
+                int id = (int) field.first(row);
+                if (!strings.isAscii(id)
+                        && !Utf8Strings.isValid(strings.array(), strings.start(id), strings.start(id + 1))) {
+                    break;
+                }
+                ids[size++] = id;
+                length += Integer.BYTES + strings.length(id);
+            }
         }
-        byte[] bytes = strings.array();
-        int start = strings.start(id);
-        if (!strings.isAscii(id) && !Utf8Strings.isValid(bytes, start, start + length)) {
-            return false;
-        }
-        if (translates) {
-            translated[id] = distinct.add(strings, id);
-            append(translated[id] - 1, length);
+        reserve(size);
+        if (usesDictionary()) {
+            lookUp(strings, size, count);
         } else {
-            add(bytes, start, length);
+            copy(strings, ids, size, length);
         }
-        return true;
+        count += size;
+        plainBytes += length;
+        return row;
+    }
+
+    private void copy(Dictionary strings, long[] ids, int size, int length) {
+        int at = plain.skip(length);
+        byte[] page = plain.array();
+        for (int i = 0; i < size; i++) {
+            INT.set(page, at, strings.length((int) ids[i]));
+            values[count + i] = at + Integer.BYTES;
+            at = strings.copy((int) ids[i], page, at + Integer.BYTES);
+        }
+    }
+
+    /** Stores the chunk's ids for the first {@link #sourceIds} as the values from an index on. */
+    private void lookUp(Dictionary strings, int size, int first) {
+        sourceIds.use(strings);
+        long[] found = distinct.ids(strings.size() > MAX_TRANSLATED ? sourceIds.unshared(size) : sourceIds, size, true)
+                .words(size);
+        for (int i = 0; i < size; i++) {
+            values[first + i] = (int) found[i] - 1;
+        }
+        sourceIds.use(null);
+    }
+
+    private void reserve(int more) {
+        if (values.length - count < more) {
+            values = Arrays.copyOf(values, Math.max(count + more, Math.max(MIN_VALUES, 2 * count)));
+        }
     }
 
     @Override
@@ -117,9 +141,7 @@ final class BinaryEncoder extends ValueEncoder {
     }
 
     private void append(int value, int length) {
-        if (count == values.length) {
-            values = Arrays.copyOf(values, Math.max(MIN_VALUES, 2 * count));
-        }
+        reserve(1);
         values[count++] = value;
         plainBytes += length + headerBytes();
     }
@@ -144,15 +166,11 @@ final class BinaryEncoder extends ValueEncoder {
 
     private void lookUpPending() {
         int size = pending.size() - 1;
-        long[] ids = pendingIds.open(size);
+        long[] ids = sourceIds.open(size);
         for (int i = 0; i < size; i++) {
             ids[i] = i + 1L;
         }
-        pendingIds.use(pending);
-        long[] found = distinct.ids(pendingIds, size, true).words(size);
-        for (int i = 0; i < size; i++) {
-            values[count - size + i] = (int) found[i] - 1;
-        }
+        lookUp(pending, size, count - size);
         pending = pending.recycle();
     }
 
@@ -170,7 +188,6 @@ final class BinaryEncoder extends ValueEncoder {
     void dropIndex() {
         distinct = new DistinctValues(BYTES);
         pending = Dictionary.flat(BYTES, 0, 0);
-        source = null;
     }
 
     @Override
@@ -209,6 +226,8 @@ final class BinaryEncoder extends ValueEncoder {
         boolean[] isSeen = new boolean[isCoded ? entryCount : 0];
         int min = isCoded ? offsets[values[0]] : values[0];
         int max = min;
+        long low = prefix(bytes, min);
+        long high = low;
         for (int i = 1; i < count; i++) {
             int offset = values[i];
             if (isCoded) {
@@ -218,10 +237,13 @@ final class BinaryEncoder extends ValueEncoder {
                 isSeen[offset] = true;
                 offset = offsets[offset];
             }
-            if (compare(bytes, offset, min) < 0) {
+            long prefix = prefix(bytes, offset);
+            if (prefix < low || (prefix == low && compare(bytes, offset, min) < 0)) {
                 min = offset;
-            } else if (compare(bytes, offset, max) > 0) {
+                low = prefix;
+            } else if (prefix > high || (prefix == high && compare(bytes, offset, max) > 0)) {
                 max = offset;
+                high = prefix;
             }
         }
         for (int bound : new int[] {min, max}) {
@@ -230,13 +252,19 @@ final class BinaryEncoder extends ValueEncoder {
         }
     }
 
+    /** Returns the first eight bytes of a value, padded with zeros, as a number with their order. */
+    private long prefix(byte[] bytes, int offset) {
+        long word = offset <= bytes.length - Long.BYTES
+                ? (long) LONG.get(bytes, offset)
+                : (long) LONG.get(Arrays.copyOfRange(bytes, offset, offset + Long.BYTES), 0);
+        int half = Math.min(length(bytes, offset), Long.BYTES) * (Byte.SIZE / 2); // a shift by 64 would be one by 0
+        return Long.reverseBytes(word & ~(-1L << half << half)) ^ (isSigned ? 0 : Long.MIN_VALUE);
+    }
+
+    /** Compares two values with the same prefix. */
     private int compare(byte[] bytes, int left, int right) {
-        int leftLength = length(bytes, left);
-        int rightLength = length(bytes, right);
-        if (leftLength > 0 && rightLength > 0 && bytes[left] != bytes[right]) {
-            return isSigned ? bytes[left] - bytes[right] : Byte.compareUnsigned(bytes[left], bytes[right]);
-        }
-        return Arrays.compareUnsigned(bytes, left, left + leftLength, bytes, right, right + rightLength);
+        return Arrays.compareUnsigned(
+                bytes, left, left + length(bytes, left), bytes, right, right + length(bytes, right));
     }
 
     @Override

@@ -130,13 +130,7 @@ record StoredScalar(
         };
         return new StoredScalar(PrimitiveTypeName.BINARY, 0, meaning, encoder, objects, (values, from, to) -> {
             Dictionary strings = values.strings();
-            int row = from;
-            while (strings != null
-                    && row < to
-                    && (values.isNull(row) || encoder.add(strings, (int) values.first(row)))) {
-                row++;
-            }
-            return row;
+            return strings == null ? from : encoder.addAll(values, strings, from, to);
         });
     }
 
