@@ -35,6 +35,9 @@ public final class RowContainer {
 
     private int size;
 
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private int prefetched;
+
     private static final class Column {
 
         /** Null for numbers. */
@@ -156,6 +159,9 @@ public final class RowContainer {
     public void take(int[] positions, int count, Batch into) {
         for (int from = 0; from < count; from += GROUP_ROWS) {
             int to = Math.min(count, from + GROUP_ROWS);
+            for (int i = 0; i < stripes.size(); i++) {
+                prefetched = stripes.get(i).prefetch(positions, from, to);
+            }
             for (int i = 0; i < columns.length; i++) {
                 Column column = columns[i];
                 if (column.stripe != null && column.width == Long.BYTES) {
@@ -226,6 +232,17 @@ public final class RowContainer {
                     INT.set(page, at, (int) words[row]);
                 }
             }
+        }
+
+        /** Loads both ends of some rows, which may be in two cache lines. The result is meaningless. */
+        int prefetch(int[] positions, int from, int to) {
+            int sum = 0;
+            for (int row = from; row < to; row++) {
+                byte[] page = pages[positions[row] >>> PAGE_BITS];
+                int at = offset(positions[row]);
+                sum += page[at] + page[at + width - 1];
+            }
+            return sum;
         }
 
         void takeInts(int[] positions, int from, int to, int start, long[] into) {

@@ -3,10 +3,12 @@ package io.evenkeel.internal.exec.group;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.CountingSort;
+import io.evenkeel.internal.vector.HashSlots;
 import io.evenkeel.internal.vector.RowContainer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -29,6 +31,7 @@ final class GroupedValues {
     /** The decoded values from one index of {@link #rows} up to another. */
     private record Window(int start, int end, IntFunction<@Nullable Object> values) {}
 
+    private final SpareArrays arrays;
     private final RowDecoder decoder;
     private final Batch batch;
     private final RowContainer container;
@@ -44,6 +47,7 @@ final class GroupedValues {
     private Window lastWindow = new Window(0, 0, position -> null);
 
     GroupedValues(SpillContext context, RowDecoder decoder) {
+        this.arrays = context.memory().spareArrays();
         this.decoder = decoder;
         this.batch = new Batch(decoder.rowType());
         this.container = context.newContainer(decoder.rowType());
@@ -72,7 +76,7 @@ final class GroupedValues {
         int count = values.size();
         bytes = bytes(values);
         if (groups.length < size + count) {
-            groups = Arrays.copyOf(groups, Math.max(size + count, 2 * size));
+            groups = arrays.resize(groups, HashSlots.roundedUp(size + count));
         }
         for (int row = 0; row < count; row++) {
             groups[size + row] = ids[row] ^ (ids[row] >> (Integer.SIZE - 1));
@@ -105,7 +109,7 @@ final class GroupedValues {
         }
         rows = new int[size];
         CountingSort.placeInChunks(groups, size, next, 0, rows);
-        groups = new int[0];
+        groups = arrays.resize(groups, 0);
     }
 
     private static void count(int[] groups, int size, int[] counts) {

@@ -42,7 +42,7 @@ final class HashGroups implements GroupCursor {
     HashGroups(SpillContext context, GroupSchema schema) {
         this.memory = context.memory();
         this.schema = schema;
-        this.table = GroupByHash.of(schema.keyType());
+        this.table = GroupByHash.of(schema.keyType(), memory.spareArrays());
         this.keys = new Batch(schema.keyType());
         this.sides = schema.values().stream()
                 .map(decoder -> new GroupedValues(context, decoder))
