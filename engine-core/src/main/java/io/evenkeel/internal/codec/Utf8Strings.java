@@ -3,6 +3,7 @@ package io.evenkeel.internal.codec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Strings as vectors hold them: UTF-8 without a length prefix. An unpaired surrogate takes the three bytes that its
@@ -13,6 +14,9 @@ public final class Utf8Strings {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long HIGH_BITS = 0x8080808080808080L;
     private static final StringCodec CODEC = new StringCodec();
+
+    /** Begins a surrogate. From there on, UTF-8 and UTF-16 order characters differently. */
+    private static final int FIRST_REORDERED_BYTE = 0xED;
 
     /** A character takes at most this many bytes, and the two of a surrogate pair take four. */
     private static final int MAX_CHAR_BYTES = 3;
@@ -221,6 +225,19 @@ public final class Utf8Strings {
             }
         }
         return new String(chars, 0, count);
+    }
+
+    /** Compares the strings that fill two ranges. The result has the sign that {@link String#compareTo} gives. */
+    public static int compare(byte[] left, int start, int end, byte[] right, int rightStart, int rightEnd) {
+        int common = Arrays.mismatch(left, start, end, right, rightStart, rightEnd);
+        if (common < 0 || start + common == end || rightStart + common == rightEnd) {
+            return (end - start) - (rightEnd - rightStart);
+        }
+        int one = Byte.toUnsignedInt(left[start + common]);
+        int other = Byte.toUnsignedInt(right[rightStart + common]);
+        return Math.min(one, other) < FIRST_REORDERED_BYTE
+                ? one - other
+                : decode(left, start, end).compareTo(decode(right, rightStart, rightEnd));
     }
 
     /** Returns the {@link StructuralHash} of the string that fills a range. */

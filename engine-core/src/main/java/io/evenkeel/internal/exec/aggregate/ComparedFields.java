@@ -6,11 +6,17 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The fields of each group's row that a {@link SelectionTable} compares, as the words of {@link RankColumn}s. Confined to the task's thread. */
+/**
+ * The fields of each group's row that a {@link SelectionTable} compares, as the words of {@link RankColumn}s or as
+ * {@link GroupStrings}. Confined to the task's thread.
+ */
 final class ComparedFields {
     private final SelectionTable table;
 
-    /** Two for each field. */
+    private final GroupStrings[] strings;
+    private final int stringCombinations;
+
+    /** Two for each other field. */
     private final int width;
 
     private long[] words = {};
@@ -29,9 +35,12 @@ final class ComparedFields {
     ComparedFields(SelectionTable table) {
         this.table = table;
 
-        this.width = 2 * table.fields().size();
+        this.strings = new GroupStrings[table.strings()];
+        Arrays.setAll(strings, field -> new GroupStrings());
+        this.stringCombinations = (int) Math.pow(SelectionTable.SIGNS, strings.length);
+        this.width = 2 * (table.fields().size() - strings.length);
         this.current = new long[width][0];
-        this.scales = new long[table.fields().size()];
+        this.scales = new long[width / 2];
     }
 
     /** Reads the fields of one or more rows. Returns false if one is null, or cannot be compared by its words. */
@@ -43,6 +52,12 @@ final class ComparedFields {
             Optional<RankColumn> column =
                     RankColumn.of(form.parts().get(table.fields().get(field)), rows.columns());
             if (column.isEmpty() || !load(field, column.get(), positions, count)) {
+                return false;
+            }
+        }
+        for (int i = 0; i < strings.length; i++) {
+            RowForm field = form.parts().get(table.fields().get(scales.length + i));
+            if (!strings[i].load(field, rows.columns(), positions, count) || strings[i].hasNull(count)) {
                 return false;
             }
         }
@@ -84,6 +99,9 @@ final class ComparedFields {
                 for (int word = 0; word < width; word++) {
                     words[group * width + word] = current[word][row];
                 }
+                for (GroupStrings field : strings) {
+                    field.set(group, row);
+                }
                 size = Math.max(size, group + 1);
                 winners[found] = positions[row];
                 targets[found++] = group;
@@ -98,6 +116,12 @@ final class ComparedFields {
             int sign = Integer.signum(
                     2 * compare(words[at], current[word][row]) + compare(words[at + 1], current[word + 1][row]));
             combination = SelectionTable.SIGNS * combination + sign + 1;
+        }
+        if (strings.length == 0 || !table.dependsOnRest(combination, stringCombinations)) {
+            return combination * stringCombinations;
+        }
+        for (GroupStrings field : strings) {
+            combination = SelectionTable.SIGNS * combination + Integer.signum(field.compare(group, row)) + 1;
         }
         return combination;
     }
@@ -119,12 +143,23 @@ final class ComparedFields {
     }
 
     long groupBytes() {
-        return (long) Long.BYTES * width;
+        return (long) Long.BYTES * width + (long) GroupStrings.GROUP_BYTES * strings.length;
+    }
+
+    long stringBytes() {
+        long bytes = 0;
+        for (GroupStrings field : strings) {
+            bytes += field.bytes();
+        }
+        return bytes;
     }
 
     /** Grows to this many groups. */
     void resize(int groups) {
         capacity = groups;
+        for (GroupStrings field : strings) {
+            field.resize(groups);
+        }
         words = Arrays.copyOf(words, Math.multiplyExact(groups, width));
     }
 }

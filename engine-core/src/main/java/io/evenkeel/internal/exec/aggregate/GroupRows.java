@@ -31,6 +31,7 @@ final class GroupRows {
     private @Nullable RowType type;
 
     private @Nullable RowContainer rows;
+    private @Nullable Batch reused;
     private SpareArrays arrays = SpareArrays.NONE;
     private BorrowedPages pages = new BorrowedPages(arrays);
     private int[] positions = {};
@@ -73,10 +74,11 @@ final class GroupRows {
         copy.pages = new BorrowedPages(arrays);
         copy.rows = new RowContainer(wanted, copy.pages::allocate, PAGE_BYTES);
         while (copy.size < groups) {
-            copy.append(get(copy.size, groups - copy.size));
+            copy.append(getTransient(copy.size, groups - copy.size));
         }
         Positions.ascend(0, groups, positions);
         type = wanted;
+        reused = null;
         rows = copy.rows;
         pages.release();
         pages = copy.pages;
@@ -86,8 +88,19 @@ final class GroupRows {
 
     /** Returns a new batch of the rows of consecutive groups: {@code count} of them, or as many as fit. */
     Batch get(int first, int count) {
+        return read(first, count, new Batch(Objects.requireNonNull(type)));
+    }
+
+    /** Works like {@link #get}, but reuses the vectors and flat dictionaries of its previous result. */
+    Batch getTransient(int first, int count) {
+        reused = reused == null ? new Batch(Objects.requireNonNull(type)) : reused;
+        reused.recycleFlat();
+        return read(first, count, reused);
+    }
+
+    private Batch read(int first, int count, Batch batch) {
         int taken = Math.min(count, Objects.requireNonNull(rows).rowsAtATime());
-        Batch batch = new Batch(Objects.requireNonNull(type));
+
         rows.take(Arrays.copyOfRange(positions, first, first + taken), taken, batch);
         return batch;
     }

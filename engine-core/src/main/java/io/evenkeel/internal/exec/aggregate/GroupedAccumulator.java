@@ -69,7 +69,8 @@ abstract class GroupedAccumulator<V, C> {
     }
 
     /**
-     * Returns a new batch of the states of consecutive groups if they are currently words; otherwise null.
+     * Returns a new batch of the states of consecutive groups if they are currently words or bytes; otherwise null.
+     * It has fewer rows if they are large.
      *
      * @param types an empty builder, which is widened to choose the row type
      */
@@ -91,6 +92,11 @@ abstract class GroupedAccumulator<V, C> {
     /** Returns a new batch of the stored rows of consecutive groups: {@code count} of them, or fewer if they are large. */
     Batch storedRows(int first, int count) {
         throw new IllegalStateException("the states are not stored as rows");
+    }
+
+    /** Works like {@link #storedRows}, but may reuse the memory of its previous result. */
+    Batch transientRows(int first, int count) {
+        return storedRows(first, count);
     }
 
     /** Returns the accumulators of the elements if a state is an array of several aggregates. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -8,14 +9,21 @@ import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link Extremum} of each group. The states are words until a value arrives that is not in a {@link RankColumn}. */
+/** The {@link Extremum} of each group. The states are words or bytes until a value arrives that cannot be either. */
 final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
-    /** Null once the states are objects. */
+    /** Null once the states are strings or objects. */
     private @Nullable BestRanks words;
+
+    /** Null unless the states are strings in UTF-8. */
+    private @Nullable GroupStrings strings;
+
+    private final boolean isMax;
+    private int capacity;
 
     private final GroupedObjects<V, C> objects;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
@@ -23,18 +31,21 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     private int[] positions = {};
 
     GroupedExtrema(Combiner<V, C> combiner, boolean isMax) {
+        this.isMax = isMax;
         this.words = new BestRanks(isMax);
         this.objects = new GroupedObjects<>(combiner);
     }
 
     /** Returns the states as objects, which they then remain. */
     private GroupedObjects<V, C> objects() {
-        if (words != null) {
-            objects.resize(words.capacity(), SpareArrays.NONE);
-            for (int group = 0; group < words.size(); group++) {
+        int size = words != null ? words.size() : strings != null ? strings.size() : -1;
+        if (size >= 0) {
+            objects.resize(capacity, SpareArrays.NONE);
+            for (int group = 0; group < size; group++) {
                 objects.put(group, get(group));
             }
             words = null;
+            strings = null;
         }
         return objects;
     }
@@ -42,13 +53,22 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         LateValues late = rows.late(input);
-        return late != null
-                        && addWords(RankColumn.of(late.copied(), rows.columns()), rows.positions(), groups, rows.size())
+        return late != null && addColumn(late.copied(), rows.columns(), rows.positions(), groups, rows.size())
                 ? input + 1
                 : objects().addAll(groups, rows, input);
     }
 
-    private boolean addWords(Optional<RankColumn> column, int[] rows, int[] groups, int count) {
+    private boolean addColumn(@Nullable RowForm form, Vector[] columns, int[] rows, int[] groups, int count) {
+        if (words != null && words.size() == 0 && form != null && form.valueType() == String.class) {
+            words = null;
+            strings = new GroupStrings();
+            strings.resize(capacity);
+        }
+        if (strings != null && strings.load(form, columns, rows, count)) {
+            strings.keepExtrema(isMax, groups, count);
+            return true;
+        }
+        Optional<RankColumn> column = RankColumn.of(form, columns);
         if (words == null || column.isEmpty() || !words.accepts(column.get())) {
             return false;
         }
@@ -58,7 +78,7 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     boolean tryMerge(int[] groups, Batch states) {
-        if (words == null || states.size() == 0) {
+        if ((words == null && strings == null) || states.size() == 0) {
             return false;
         }
         if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
@@ -69,12 +89,15 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
             Positions.ascend(0, positions.length, positions);
         }
         ColumnRows values = view.of(states);
-        return addWords(RankColumn.of(values.records().form(), values.columns()), positions, groups, states.size());
+        return addColumn(values.records().form(), values.columns(), positions, groups, states.size());
     }
 
     @Override
     @Nullable
     Batch tryStore(int first, int count, BatchBuilder types) {
+        if (strings != null) {
+            return strings.toBatch(first, count, types);
+        }
         return words == null ? null : words.toBatch(first, count, types);
     }
 
@@ -102,6 +125,9 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     @SuppressWarnings("unchecked") // a state is one of the values
     @Nullable
     C get(int group) {
+        if (strings != null) {
+            return (C) strings.get(group);
+        }
         return words == null ? objects.get(group) : (C) words.get(group);
     }
 
@@ -119,7 +145,10 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     void resize(int groups, SpareArrays arrays) {
-        if (words == null) {
+        capacity = groups;
+        if (strings != null) {
+            strings.resize(groups);
+        } else if (words == null) {
             objects.resize(groups, arrays);
         } else {
             words.resize(groups, arrays);
@@ -128,12 +157,15 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     long groupBytes() {
+        if (strings != null) {
+            return GroupStrings.GROUP_BYTES;
+        }
         return words == null ? objects.groupBytes() : BestRanks.GROUP_BYTES;
     }
 
     @Override
     long variableBytes() {
-        return objects.variableBytes();
+        return strings == null ? objects.variableBytes() : strings.bytes();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchPicker;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.record.Pair;
 import java.util.Arrays;
@@ -53,6 +54,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
 
     private final ObjectSlots ranks;
     private final GroupRows stored;
+    private final BatchPicker picker = new BatchPicker();
     private final RowTypeMatcher matcher = new RowTypeMatcher();
 
     /** Winners that arrived as objects and are not stored yet. It also determines the type of columnar winners. */
@@ -268,7 +270,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         Positions.ascend(0, states.size(), winners);
         int count = select(view.of(states), null, winners, groups, states.size(), row -> {});
         if (count > 0) {
-            stored.put(states.picked(winners, count), targets);
+            stored.put(count == states.size() ? states : picker.pick(states, winners, count), targets);
         }
     }
 
@@ -407,6 +409,12 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     @Override
+    Batch transientRows(int first, int count) {
+        flush();
+        return stored.getTransient(first, count);
+    }
+
+    @Override
     void release(SpareArrays arrays) {
         stored.release();
         if (words != null) {
@@ -439,6 +447,8 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     @Override
     long variableBytes() {
         // A rank that is an object can be as large as its row.
-        return ranks.knownBytes() + (ranks.hasObjects() ? 2 : 1) * stored.bytes();
+        return ranks.knownBytes()
+                + (ranks.hasObjects() ? 2 : 1) * stored.bytes()
+                + (fields == null ? 0 : fields.stringBytes());
     }
 }

@@ -12,6 +12,7 @@ import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.stream.IntStream;
  * combination of the signs of these comparisons, which is proven by a {@link Trace} of the path that such rows take. It holds for
  * rows in which the fields are not null. Immutable.
  *
- * @param fields the indexes of the compared components
+ * @param fields the indexes of the compared components, those of strings last
  * @param replaces a bit for each combination, set if the function returns its second argument. Its index has a ternary digit for
  *     each field, the first one highest: 0, 1 or 2 if the first argument is below, equal to or above the second.
  */
@@ -41,6 +42,7 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
             "Long.compare(long,long)",
             "Integer.compareTo(Integer,Integer)",
             "Long.compareTo(Long,Long)",
+            "String.compareTo(String,String)",
             "BigDecimal.compareTo(BigDecimal,BigDecimal)",
             "Instant.compareTo(Instant,Instant)",
             "LocalDate.compareTo(LocalDate,LocalDate)",
@@ -53,6 +55,7 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
         List<Integer> fields = IntStream.range(0, accessors.size())
                 .filter(field -> read.parts().containsKey(accessors.get(field)))
                 .boxed()
+                .sorted(Comparator.comparing(field -> isString(selection.rows(), field)))
                 .toList();
         if (fields.size() > MAX_FIELDS) {
             return Optional.empty();
@@ -66,6 +69,22 @@ record SelectionTable(Class<?> rows, List<Integer> fields, int replaces) {
             replaces |= outcome.get() ? 1 << combination : 0;
         }
         return Optional.of(new SelectionTable(selection.rows(), fields, replaces));
+    }
+
+    /** Returns whether the outcome for some signs of the first fields depends on the others. */
+    boolean dependsOnRest(int leading, int combinationsOfRest) {
+        int all = (1 << combinationsOfRest) - 1;
+        int outcomes = replaces >> (leading * combinationsOfRest) & all;
+        return outcomes != 0 && outcomes != all;
+    }
+
+    /** Returns the number of fields that are strings. */
+    int strings() {
+        return (int) fields.stream().filter(field -> isString(rows, field)).count();
+    }
+
+    private static boolean isString(Class<?> rows, int field) {
+        return RecordShape.of(rows).components().get(field).type() == String.class;
     }
 
     /** Any two rows whose fields compare in one way. */

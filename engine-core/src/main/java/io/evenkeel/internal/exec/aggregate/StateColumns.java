@@ -107,7 +107,9 @@ final class StateColumns {
 
     /** Works like {@link #encode}, but may reuse the vectors of its previous result. */
     Batch encodeTransient(GroupedAccumulator<Object, Object> states, int first, int count) {
-        if (primitiveType == null || states.storesRows() || states.hasNulls()) {
+        if (states.storesRows()) {
+            return states.transientRows(first, count);
+        } else if (primitiveType == null || states.hasNulls()) {
             return encode(states, first, count);
         }
         reused = reused == null ? new Batch(primitiveType) : reused;

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -116,6 +117,28 @@ final class BestRanksTest {
         }
         assertThat(IntStream.range(0, expected.length).mapToObj(merged::get).toArray())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void stringsAreComparedAsBytesInTheOrderOfUtf16() {
+        List<String> pieces = List.of("a", "\0", "é", "€", "\ud7ff", "\ud83d", "\ude00", "😀", "\ue000", "\uffff");
+        Function<Random, Object> strings = random -> random.ints(random.nextInt(5), 0, pieces.size())
+                .mapToObj(pieces::get)
+                .collect(Collectors.joining());
+        Seeds.each("BestRanksTest#stringsAreComparedAsBytesInTheOrderOfUtf16", 8, seed -> {
+            Random random = new Random(seed);
+            Combiner<Object, Object> combiner = new Extremum(random.nextBoolean()).combiner();
+            checkMerges(combiner, strings, random);
+
+            Comparison comparison = new Comparison(combiner, combiner.accumulator(), random);
+            comparison.addBatch("", () -> orNull(random, strings.apply(random)));
+            assertThat(comparison.states.tryStore(0, 1, BatchBuilder.ofValues(codecs)))
+                    .isNotNull();
+            comparison.states.add(0, null);
+            comparison.addBatch("", () -> strings.apply(random));
+            assertThat(comparison.states.tryStore(0, 1, BatchBuilder.ofValues(codecs)))
+                    .isNull();
+        });
     }
 
     @Test

@@ -31,6 +31,8 @@ final class SelectionTableTest {
 
     private static final List<SerializableBiFunction<Version, Version, Version>> COMPARING = List.of(
             (a, b) -> b,
+            (a, b) -> a.note().compareTo(b.note()) > 0 ? a : b,
+            (a, b) -> a.id() < b.id() || (a.id() == b.id() && b.note().compareTo(a.note()) <= 0) ? a : b,
             (a, b) -> a.id() < b.id() ? a : b,
             (a, b) -> b.time().isAfter(a.time()) ? b : a,
             (a, b) -> a.price().compareTo(b.price()) >= 0 ? a : b,
@@ -62,7 +64,7 @@ final class SelectionTableTest {
                 Instant.ofEpochMilli(500L * random.nextInt(-2, 2)),
                 LocalDate.ofEpochDay(random.nextInt(-1, 1)),
                 BigDecimal.valueOf(random.nextInt(-5, 30), isOdd ? 1 : 2),
-                "n" + row);
+                "é".repeat(random.nextInt(3)) + row);
     }
 
     @Test
@@ -99,7 +101,7 @@ final class SelectionTableTest {
                 (a, b) -> a.id() < b.rank() ? a : b,
                 (a, b) -> a.id() > 0 ? a : b,
                 (a, b) -> a.price().equals(b.price()) ? a : b,
-                (a, b) -> a.note().compareTo(b.note()) > 0 ? a : b);
+                (a, b) -> a.note().compareTo(b.note()) > 1 ? a : b);
 
         assertThat(functions).allMatch(function -> analyze(function).newComparedFields() == null);
     }
