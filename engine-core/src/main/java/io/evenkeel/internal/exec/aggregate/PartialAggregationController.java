@@ -21,6 +21,9 @@ final class PartialAggregationController {
     /** Aggregation stops if it emits more than this share of its rows. */
     private static final double MAX_OUTPUT_RATIO = 0.8;
 
+    /** A long tail limits the table only if more than this share of the rows have a new key. */
+    private static final double MAX_TAIL_RATE = 0.5;
+
     private static final int MIN_GROUP_LIMIT = 1 << 13;
 
     /** The rows and the flushed groups since the last decision at a flush. */
@@ -33,15 +36,36 @@ final class PartialAggregationController {
     private long earlyRows;
 
     private int earlyGroups;
+    /** The counts at the last test for a long tail, and the rate of new keys before it; 0 before the first. */
+    private long tailStart;
+
+    private int groupsBeforeTail;
+    private double tailRate;
+
     private int maxGroups = Integer.MAX_VALUE;
     private boolean passesThrough;
 
     /** Records that rows were added to the table, which now has this many groups. */
     void addRows(int count, int groups) {
         rows += count;
+        if (rows / 2 >= tailStart && allowsGrowth()) {
+            checkTail(groups);
+        }
         if (rows >= nextCheck) {
             check(groups);
         }
+    }
+
+    /** Hot keys make the rate fall at first, so it is tested again whenever the rows have doubled. */
+    private void checkTail(int groups) {
+        double rate = (double) (groups - groupsBeforeTail) / (rows - tailStart);
+        // The middles of the two ranges of rows are about half of the later one apart, or more.
+        if (tailStart > 0 && rate > Math.max(MAX_TAIL_RATE, tailRate * Math.exp(-tailStart / 2.0 / MAX_KEYS))) {
+            maxGroups = Math.max(MIN_GROUP_LIMIT, earlyGroups);
+        }
+        tailRate = rate;
+        tailStart = rows;
+        groupsBeforeTail = groups;
     }
 
     private void check(int groups) {
@@ -72,6 +96,7 @@ final class PartialAggregationController {
     /** Records a flush. From the first one on, only the ratio of output to input counts. */
     void flushed(int groups) {
         flushedGroups += groups;
+        tailStart = Long.MAX_VALUE;
         nextCheck = Long.MAX_VALUE;
         if (rows >= FIRST_CHECK_ROWS) {
             passesThrough = maxGroups == 0 || flushedGroups > MAX_OUTPUT_RATIO * rows;
@@ -87,6 +112,7 @@ final class PartialAggregationController {
 
     /** Forgets the rows so far, after a flush that says nothing about the reduction. */
     void restart() {
+        tailStart = Long.MAX_VALUE;
         rows = 0;
         flushedGroups = 0;
         nextCheck = Long.MAX_VALUE;

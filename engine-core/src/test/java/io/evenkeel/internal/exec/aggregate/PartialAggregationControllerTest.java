@@ -57,4 +57,13 @@ final class PartialAggregationControllerTest {
     void aSmallTableGivesUpWhenTheRunsEnd() {
         assertThat(run(row -> row < 1_000_000 ? row / 4 : row, ROWS).passedAt()).isBetween(1_000_000, 1_300_000);
     }
+
+    @Test
+    void aLongTailBehindHotKeysNeedsOnlyASmallTable() {
+        SplittableRandom random = new SplittableRandom(1);
+
+        Outcome outcome = run(row -> random.nextInt(3) == 0 ? random.nextInt(20_000) : row, ROWS);
+
+        assertThat(outcome.largestTable()).isLessThan(500_000);
+    }
 }
