@@ -51,6 +51,14 @@ final class DecimalKernels {
             case "D.abs(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(Math.abs(word)));
             case "D.divide(D,D,int,RoundingMode)" ->
                 divide(operand(of.get(0)), operand(of.get(1)), compiler.word(of.get(2)), mode(of.get(3)));
+            case "D.divide(D,D,RoundingMode)" ->
+                divide(
+                        operand(of.get(0)),
+                        operand(of.get(1)),
+                        operand(of.get(0)).second(),
+                        mode(of.get(2)));
+            case "D.divide(D,D)" -> divideByPowerOfTen(of.get(0), of.get(1));
+            case "D.intValueExact(D)" -> toIntExact(of.get(0));
             case "D.setScale(D,int,RoundingMode)" -> setScale(of.get(0), compiler.word(of.get(1)), mode(of.get(2)));
             case "D.setScale(D,int)" -> setScale(of.get(0), compiler.word(of.get(1)), RoundingMode.UNNECESSARY);
             case "D.longValue(D)" -> toLong(of.get(0), RoundingMode.DOWN);
@@ -152,6 +160,37 @@ final class DecimalKernels {
                 scale);
     }
 
+    /**
+     * Returns null unless the divisor is such a constant. The quotient has the scale of the dividend, or the smallest
+     * larger one at which it is exact.
+     */
+    private @Nullable Logical divideByPowerOfTen(Value dividend, Value divisor) {
+        if (!(divisor instanceof Value.Captured constant
+                && constant.object().toString().matches("10{0,9}"))) {
+            return null;
+        }
+        int places = constant.object().toString().length() - 1;
+        Logical value = operand(dividend);
+        int zeros = program.mapWith(value.first(), places, DecimalKernels::trailingZeros);
+        return decimal(
+                program.map(value.first(), zeros, (word, count) -> count == 0 ? word : word / powerOfTen(count)),
+                program.map(value.second(), zeros, (scale, count) -> scale + places - count));
+    }
+
+    private static long trailingZeros(long word, long max) {
+        int zeros = 0;
+        for (long rest = word; zeros < max && rest % 10 == 0; rest /= 10) {
+            zeros++;
+        }
+        return zeros;
+    }
+
+    private Column toIntExact(Value value) {
+        int whole = toLong(value, RoundingMode.UNNECESSARY).number();
+        program.require(whole, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        return new Column(whole, int.class);
+    }
+
     private Logical setScale(Value value, int scale, RoundingMode mode) {
         return divide(operand(value), decimal(program.constant(1), program.constant(0)), scale, mode);
     }
@@ -178,7 +217,9 @@ final class DecimalKernels {
     }
 
     private static long quotient(long dividend, long divisor, RoundingMode mode) {
-        long quotient = dividend / divisor;
+        // Many processors divide 32-bit numbers several times faster.
+        long quotient =
+                (dividend | divisor) >>> (Integer.SIZE - 1) == 0 ? (int) dividend / (int) divisor : dividend / divisor;
         long remainder = dividend - quotient * divisor;
         if (remainder == 0) {
             return quotient;

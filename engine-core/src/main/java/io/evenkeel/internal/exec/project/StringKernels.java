@@ -36,6 +36,11 @@ final class StringKernels {
                 (bytes, start, end, index, second) ->
                         index >= 0 && index < end - start ? bytes[start + index] : DECLINED;
             case "String.trim(String)" -> (bytes, start, end, first, second) -> trim(bytes, start, end);
+            case "String.strip(String)" -> (bytes, start, end, first, second) -> strip(bytes, start, end);
+            case "String.isBlank(String)" ->
+                (bytes, start, end, first, second) -> (int) strip(bytes, start, end) == 0 ? 1 : 0;
+            case "String.equalsIgnoreCase(String,String)" ->
+                equalsIgnoreCase(call.operands().get(1));
             case "String.indexOf(String,int)",
                     "String.indexOf(String,String)",
                     "String.indexOf(String,int,int)",
@@ -88,14 +93,35 @@ final class StringKernels {
         return code >= 0 && code <= Byte.MAX_VALUE ? code : -1;
     }
 
-    /** Returns the search for a constant string of ASCII that is not empty; null for any other value. */
-    private static @Nullable Kernel indexOf(Value value) {
-        if (!(value instanceof Value.Captured constant
-                && constant.object() instanceof String text
-                && text.matches("\\p{ASCII}+"))) {
+    /** Returns the bytes of a constant string of ASCII; none for any other value. */
+    private static byte[] asciiBytes(Value value) {
+        return value instanceof Value.Captured constant
+                        && constant.object() instanceof String text
+                        && text.matches("\\p{ASCII}+")
+                ? text.getBytes(StandardCharsets.US_ASCII)
+                : new byte[0];
+    }
+
+    private static @Nullable Kernel equalsIgnoreCase(Value value) {
+        byte[] wanted = asciiBytes(value);
+        if (wanted.length == 0) {
             return null;
         }
-        byte[] wanted = text.getBytes(StandardCharsets.US_ASCII);
+        return (bytes, start, end, first, second) -> {
+            boolean isEqual = end - start == wanted.length;
+            for (int i = 0; isEqual && i < wanted.length; i++) {
+                isEqual = Character.toLowerCase(bytes[start + i]) == Character.toLowerCase(wanted[i]);
+            }
+            return isEqual ? 1 : 0;
+        };
+    }
+
+    /** Returns the search for a constant string of ASCII that is not empty; null for any other value. */
+    private static @Nullable Kernel indexOf(Value value) {
+        byte[] wanted = asciiBytes(value);
+        if (wanted.length == 0) {
+            return null;
+        }
         return (bytes, start, end, first, from) -> {
             int at = find(bytes, start + Math.max(0, Math.min(from, end - start)), end, wanted[0]);
             while (at < end && !Arrays.equals(bytes, at, Math.min(end, at + wanted.length), wanted, 0, wanted.length)) {
@@ -132,6 +158,18 @@ final class StringKernels {
             from++;
         }
         while (from < to && bytes[to - 1] <= ' ') {
+            to--;
+        }
+        return range(from, to);
+    }
+
+    private static long strip(byte[] bytes, int start, int end) {
+        int from = start;
+        int to = end;
+        while (from < to && Character.isWhitespace(bytes[from])) {
+            from++;
+        }
+        while (from < to && Character.isWhitespace(bytes[to - 1])) {
             to--;
         }
         return range(from, to);

@@ -169,6 +169,9 @@ final class VectorizedFunctionTest {
                 sale -> Pair.of(
                         new BigDecimal(sale.quantity()),
                         sale.price().movePointRight(9).intValue()),
+                sale -> Pair.of(
+                        net(sale).divide(BigDecimal.valueOf(100)), sale.price().divide(BigDecimal.ONE)),
+                sale -> sale.price().setScale(0, RoundingMode.UP).intValueExact(),
                 sale -> sale.price().setScale(5)));
     }
 
@@ -177,6 +180,7 @@ final class VectorizedFunctionTest {
     void decimalsAreRounded(RoundingMode mode) {
         assertVectorized(List.of(
                 sale -> sale.price().setScale(1, mode),
+                sale -> sale.discount() == null ? null : sale.price().divide(sale.discount(), mode),
                 sale -> sale.discount() == null ? null : sale.price().divide(sale.discount(), 1, mode)));
     }
 

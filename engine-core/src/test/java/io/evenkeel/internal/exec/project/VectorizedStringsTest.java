@@ -37,6 +37,9 @@ final class VectorizedStringsTest {
                 String::length,
                 String::trim,
                 String::hashCode,
+                String::strip,
+                text -> text.isBlank() ? 1 : 2,
+                text -> text.equalsIgnoreCase("@aZ[") ? 1 : 2,
                 text -> text.charAt(1) == '/' ? 1 : text.charAt(0) - '0',
                 text -> text.substring(2),
                 text -> text.substring(1, text.indexOf('/')),
@@ -58,7 +61,8 @@ final class VectorizedStringsTest {
                 text -> text.split("/")[1],
                 text -> text.split("/", 2)[1],
                 text -> text.split("\\|", -1)[1]);
-        List<String> pieces = List.of("/", "/", "|", " ", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
+        List<String> pieces =
+                List.of("/", "/", "|", " ", "\1", "\37", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
         Random random = new Random(1);
         List<String> strings = Stream.generate(() -> random.ints(random.nextInt(6), 0, pieces.size())
                         .mapToObj(pieces::get)
