@@ -10,7 +10,6 @@ import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.internal.plan.ValueRouting;
@@ -91,7 +90,7 @@ final class FillLastWave extends OptionalRule {
             return merge.operator() instanceof MergeOperator.ReduceInPlace
                     && merge.inputs().size() == 1;
         } else if (node instanceof ExchangeNode exchange) {
-            return ignoresOrder(exchange) && isPure(exchange);
+            return ignoresOrder(exchange) && ScannedBeans.hasPureMapStage(exchange);
         }
         return node instanceof UnionNode || node instanceof ReduceNode;
     }
@@ -110,17 +109,12 @@ final class FillLastWave extends OptionalRule {
                 && !hash.isCountExplicit()
                 && !executed.contains(exchange)
                 && (exchange.input().determinism() == Determinism.DETERMINATE || ignoresOrder(exchange))
-                && isPure(exchange);
+                && ScannedBeans.hasPureMapStage(exchange);
     }
 
     private static boolean ignoresOrder(ExchangeNode exchange) {
         return exchange.determinism() != Determinism.INDETERMINATE
                 && exchange.combiner().filter(ValueRouting::isExact).isPresent();
-    }
-
-    private static boolean isPure(ExchangeNode exchange) {
-        return exchange.combiner().stream().allMatch(Purity::isPureCombiner)
-                && ScannedBeans.hasPureRowFunctions(exchange);
     }
 
     /**

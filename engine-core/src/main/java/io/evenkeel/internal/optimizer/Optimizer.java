@@ -41,6 +41,7 @@ public final class Optimizer {
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,
+                new PushWindowLimit(context, new NodeCopies(context, joins), fixed),
                 broadcastSmallSide,
                 new AddRuntimeFilter(context, estimates, joins, fixed),
                 fillLastWave,

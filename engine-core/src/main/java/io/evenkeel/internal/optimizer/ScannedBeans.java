@@ -56,6 +56,11 @@ final class ScannedBeans {
                 && Purity.hasPureKeyAndValue(exchange, beans.formOf(exchange.input()));
     }
 
+    /** Works like {@link #hasPureRowFunctions}, and includes the combiner. */
+    static boolean hasPureMapStage(ExchangeNode exchange) {
+        return exchange.combiner().stream().allMatch(Purity::isPureCombiner) && hasPureRowFunctions(exchange);
+    }
+
     private Optional<RowForm> derive(PlanNode node) {
         if (node instanceof SourceNode source) {
             return ScannedRows.layout(source.source()).map(ScanLayout::form);

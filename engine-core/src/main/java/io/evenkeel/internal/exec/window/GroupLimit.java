@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -89,6 +90,12 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
             IntFunction<@Nullable Object> values = rows.of(columns).byPosition();
             return position -> succeeds(new Pair<>(values.apply(position), firstRanks));
         };
+    }
+
+    /** Returns whether nothing can observe that {@code select} is not called for a plain record of a class. */
+    boolean maySkip(Class<?> records) {
+        return LambdaAnalyzer.analyze(select, output(RowForm.Struct.of(RecordShape.of(records)), calls))
+                .isRemovable();
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // it takes such pairs, and does not read their keys

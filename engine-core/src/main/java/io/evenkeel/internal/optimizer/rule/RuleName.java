@@ -7,6 +7,7 @@ public enum RuleName {
     PRUNE_COLUMNS("PruneColumns"),
     BROADCAST_SMALL_SIDE("BroadcastSmallSide"),
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
+    PUSH_WINDOW_LIMIT("PushWindowLimit"),
     FILL_LAST_WAVE("FillLastWave"),
     COLLECT_SMALL_SORT("CollectSmallSort"),
     TAKE_TOP_ROWS("TakeTopRows"),
