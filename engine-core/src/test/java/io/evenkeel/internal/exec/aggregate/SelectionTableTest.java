@@ -101,7 +101,7 @@ final class SelectionTableTest {
                 (a, b) -> a.id() < b.rank() ? a : b,
                 (a, b) -> a.id() > 0 ? a : b,
                 (a, b) -> a.price().equals(b.price()) ? a : b,
-                (a, b) -> a.note().compareTo(b.note()) > 1 ? a : b);
+                (a, b) -> a.note().compareToIgnoreCase(b.note()) > 0 ? a : b);
 
         assertThat(functions).allMatch(function -> analyze(function).newComparedFields() == null);
     }
