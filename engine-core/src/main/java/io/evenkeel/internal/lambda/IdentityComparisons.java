@@ -10,8 +10,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,10 @@ public final class IdentityComparisons {
     private final Deque<Code> open = new ArrayDeque<>();
     private final Set<MethodNode> seen = new HashSet<>();
     private final Set<Class<?>> receivers = new LinkedHashSet<>();
-    private final Set<String> called = new HashSet<>(CALLBACKS);
+    private final Set<String> called = new HashSet<>();
+
+    /** The lambdas in constants, each with its class, by the name of their interface method. */
+    private final Map<String, Map<InvokeDynamicInsnNode, Class<?>>> uncalledLambdas = new HashMap<>();
 
     private IdentityComparisons(Class<?> start) {
         this.start = start;
@@ -111,7 +116,8 @@ public final class IdentityComparisons {
             for (Class<?> owner = object.getClass(); !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
                 for (Field field : owner.getDeclaredFields()) {
                     if (!Modifier.isStatic(field.getModifiers())
-                            && !JdkCalls.isImmutable(field.getType())
+                            && !field.getType().isPrimitive()
+                            && !ConstantClasses.isValue(field.getType())
                             && field.trySetAccessible()) {
                         values.add(field.get(object));
                     }
@@ -126,7 +132,12 @@ public final class IdentityComparisons {
         SerializedLambdas.of(function)
                 .ifPresent(lambda -> addCall(
                         lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature(), start));
-        held.forEach(this::addReceiver);
+        for (Class<?> type : held) {
+            addReceiver(type);
+            if (Enum.class.isAssignableFrom(type)) {
+                addConstants(type, type.descriptorString());
+            }
+        }
         for (int left = MAX_METHODS; left > 0 && !open.isEmpty(); left--) {
             if (visit(open.remove())) {
                 return true;
@@ -166,6 +177,7 @@ public final class IdentityComparisons {
             type.ifPresent(this::addReceiver);
         } else if (called.add(name)) {
             receivers.forEach(this::addCalledMethods);
+            uncalledLambdas.getOrDefault(name, Map.of()).forEach(this::addLambda);
         }
         try {
             type.flatMap(declared -> ClassFiles.implementor(declared, name, descriptor))
@@ -181,16 +193,29 @@ public final class IdentityComparisons {
         }
     }
 
-    /** Adds the objects that a static initialiser creates, and its lambdas of a field's type. */
-    private void addConstants(Class<?> owner, String fieldType) {
+    /** Adds what the static initialisers of a class and its supertypes create, for a field of some type. */
+    private void addConstants(@Nullable Class<?> owner, String fieldType) {
+        if (owner == null || !isOfApplication(owner, start)) {
+            return;
+        }
         for (AbstractInsnNode next : ClassFiles.code(owner, "<clinit>", "()V")
                 .map(method -> method.instructions)
                 .orElseGet(InsnList::new)) {
             if (next instanceof MethodInsnNode call && call.name.equals("<init>")) {
                 load(call.owner, owner).ifPresent(this::addReceiver);
-            } else if (next instanceof InvokeDynamicInsnNode site && site.desc.endsWith(')' + fieldType)) {
-                addLambda(site, owner);
+            } else if (next instanceof InvokeDynamicInsnNode site) {
+                if (called.contains(site.name) || site.desc.endsWith(')' + fieldType)) {
+                    addLambda(site, owner);
+                } else {
+                    uncalledLambdas
+                            .computeIfAbsent(site.name, name -> new LinkedHashMap<>())
+                            .put(site, owner);
+                }
             }
+        }
+        addConstants(owner.getSuperclass(), fieldType);
+        for (Class<?> implemented : owner.getInterfaces()) {
+            addConstants(implemented, fieldType);
         }
     }
 
@@ -211,7 +236,8 @@ public final class IdentityComparisons {
     private void addCalledMethods(Class<?> type) {
         for (Class<?> owner = type; owner != null && !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
             for (MethodNode method : ClassFiles.allCode(owner)) {
-                if (called.contains(method.name) && !Modifier.isStatic(method.access)) {
+                if ((called.contains(method.name) || CALLBACKS.contains(method.name))
+                        && !Modifier.isStatic(method.access)) {
                     add(owner, method);
                 }
             }

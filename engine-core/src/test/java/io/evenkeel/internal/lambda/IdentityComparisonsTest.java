@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializablePredicate;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -69,11 +70,36 @@ class IdentityComparisonsTest {
         assertThat(areIn(text -> code.name().equals(text))).isFalse();
     }
 
+    private interface Rules {
+        List<Predicate<String>> ALL = List.of(text -> text == MISSING);
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // the lambda has no state
+    private enum Rule implements Rules {
+        NOT_AVAILABLE(text -> text == MISSING ? 1 : 0);
+
+        final ToIntFunction<String> score;
+
+        Rule(ToIntFunction<String> score) {
+            this.score = score;
+        }
+    }
+
+    @Test
+    void followsTheLambdasInConstantsThatAreCalled() {
+        Rule rule = Rule.NOT_AVAILABLE;
+
+        assertThat(areIn(text -> rule.score.applyAsInt(text) > 0)).isTrue();
+        assertThat(areIn(text -> Rule.ALL.get(0).test(text))).isTrue();
+        assertThat(areIn(text -> rule.name().equals(text))).isFalse();
+    }
+
     @Test
     void ignoresEnumsClassesAndTheShortcutOfEquals() {
+        DayOfWeek[] days = DayOfWeek.values();
+
         assertThat(areIn(text -> DayOfWeek.valueOf(text) == DayOfWeek.MONDAY)).isFalse();
-        assertThat(areIn(text -> DayOfWeek.values()[text.length()] == DayOfWeek.values()[0]))
-                .isFalse();
+        assertThat(areIn(text -> days[text.length()] == days[0])).isFalse();
         assertThat(areIn(text -> text.getClass() == String.class)).isFalse();
         assertThat(areIn(text -> new Code(text).equals(new Code(MISSING)))).isFalse();
     }
