@@ -1,21 +1,14 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
-import io.evenkeel.internal.codec.ConstantClasses;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,13 +29,11 @@ import org.objectweb.asm.tree.MethodNode;
  *
  * <p>Unlike {@link LambdaAnalyzer}, it goes on through impure code and through lambdas that are passed to unknown code.
  * A virtual call reaches each class that the function creates, holds or finds in a constant (rapid type analysis).
- * It stays within the application: the function's jar or directory, and the packages of its organisation. Thread-safe.
+ * It stays within the {@link ApplicationClasses}. Thread-safe.
  */
 public final class IdentityComparisons {
     /** Bounds the search in a jar that also contains libraries. The nearest methods come first. */
     private static final int MAX_METHODS = 300;
-
-    private static final int MAX_HELD_OBJECTS = 64;
 
     /** The methods that the engine or the JDK may call on an object. */
     private static final Set<String> CALLBACKS = Set.of(
@@ -71,9 +62,9 @@ public final class IdentityComparisons {
         this.start = start;
     }
 
-    /** Returns whether {@link #areIn} examines an object. Comparators often test for the same object as a shortcut. */
+    /** Returns whether {@link #areIn} examines an object. Comparator classes use {@code ==} as a shortcut. */
     public static boolean isUserFunction(Object part) {
-        return !isEngineOrJdk(part.getClass())
+        return !ApplicationClasses.isEngineOrJdk(part.getClass())
                 && (part.getClass().isHidden() || (LambdaAnalyzer.isFunction(part) && !(part instanceof Comparator)));
     }
 
@@ -83,49 +74,10 @@ public final class IdentityComparisons {
         if (!isUserFunction(part)) {
             return false;
         }
-        Set<Class<?>> held = classesIn(part);
+        Set<Class<?>> held = ApplicationClasses.heldBy(part);
         Set<String> names = new HashSet<>();
         held.forEach(each -> names.add(each.getName()));
         return FOUND.get(type).computeIfAbsent(names, unknown -> new IdentityComparisons(type).search(part, held));
-    }
-
-    /** Returns the application's classes among the first objects that a function refers to, itself included. */
-    private static Set<Class<?>> classesIn(Object function) {
-        Set<Class<?>> classes = new LinkedHashSet<>();
-        List<@Nullable Object> objects = new ArrayList<>(List.of(function));
-        for (int i = 0; i < Math.min(objects.size(), MAX_HELD_OBJECTS); i++) {
-            Object next = objects.get(i);
-            if (next instanceof Object[] array) {
-                objects.addAll(Arrays.asList(array).subList(0, Math.min(array.length, MAX_HELD_OBJECTS)));
-            } else if (next != null
-                    && (ConstantClasses.isHolder(next.getClass()) || ConstantClasses.isPlainTable(next.getClass()))) {
-                Iterator<?> elements = (next instanceof Map<?, ?> map ? map.values() : (Collection<?>) next).iterator();
-                while (elements.hasNext() && objects.size() < MAX_HELD_OBJECTS) {
-                    objects.add(elements.next());
-                }
-            } else if (next != null && isOfApplication(next.getClass(), function.getClass())) {
-                classes.add(next.getClass());
-                addFields(next, objects);
-            }
-        }
-        return classes;
-    }
-
-    private static void addFields(Object object, List<@Nullable Object> values) {
-        try {
-            for (Class<?> owner = object.getClass(); !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
-                for (Field field : owner.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers())
-                            && !field.getType().isPrimitive()
-                            && !ConstantClasses.isValue(field.getType())
-                            && field.trySetAccessible()) {
-                        values.add(field.get(object));
-                    }
-                }
-            }
-        } catch (IllegalAccessException | LinkageError ignored) {
-            // The other fields stay unknown.
-        }
     }
 
     private boolean search(Object function, Set<Class<?>> held) {
@@ -165,7 +117,7 @@ public final class IdentityComparisons {
     private Optional<Class<?>> load(String name, Class<?> context) {
         try {
             Class<?> type = name.startsWith("java/") ? Object.class : ClassFiles.load(name, context);
-            return isOfApplication(type, start) ? Optional.of(type) : Optional.empty();
+            return ApplicationClasses.includes(type, start) ? Optional.of(type) : Optional.empty();
         } catch (TypeNotPresentException | LinkageError e) {
             return Optional.empty(); // the function cannot run that code either
         }
@@ -195,7 +147,7 @@ public final class IdentityComparisons {
 
     /** Adds what the static initialisers of a class and its supertypes create, for a field of some type. */
     private void addConstants(@Nullable Class<?> owner, String fieldType) {
-        if (owner == null || !isOfApplication(owner, start)) {
+        if (owner == null || !ApplicationClasses.includes(owner, start)) {
             return;
         }
         for (AbstractInsnNode next : ClassFiles.code(owner, "<clinit>", "()V")
@@ -234,7 +186,9 @@ public final class IdentityComparisons {
     }
 
     private void addCalledMethods(Class<?> type) {
-        for (Class<?> owner = type; owner != null && !isEngineOrJdk(owner); owner = owner.getSuperclass()) {
+        for (Class<?> owner = type;
+                owner != null && !ApplicationClasses.isEngineOrJdk(owner);
+                owner = owner.getSuperclass()) {
             for (MethodNode method : ClassFiles.allCode(owner)) {
                 if ((called.contains(method.name) || CALLBACKS.contains(method.name))
                         && !Modifier.isStatic(method.access)) {
@@ -242,26 +196,5 @@ public final class IdentityComparisons {
                 }
             }
         }
-    }
-
-    private static boolean isOfApplication(Class<?> type, Class<?> function) {
-        return !isEngineOrJdk(type)
-                && (haveOneSource(type, function) || organisation(type).equals(organisation(function)));
-    }
-
-    private static boolean isEngineOrJdk(Class<?> type) {
-        return ClassFiles.isJdk(type)
-                || (type.getName().startsWith("io.evenkeel.") && haveOneSource(type, IdentityComparisons.class));
-    }
-
-    private static boolean haveOneSource(Class<?> one, Class<?> other) {
-        return one.getProtectionDomain().equals(other.getProtectionDomain());
-    }
-
-    /** Returns the first two names of the package, such as {@code com.example}. */
-    private static String organisation(Class<?> type) {
-        String name = type.getPackageName();
-        int end = name.indexOf('.', name.indexOf('.') + 1);
-        return end < 0 ? name : name.substring(0, end);
     }
 }

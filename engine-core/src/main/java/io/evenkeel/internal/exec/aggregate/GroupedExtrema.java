@@ -10,6 +10,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,10 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     /** Returns the states as objects, which they then remain. */
     private GroupedObjects<V, C> objects() {
-        int size = words != null ? words.size() : strings != null ? strings.size() : -1;
-        if (size >= 0) {
+        if (words != null || strings != null) {
+            int size = words != null
+                    ? words.size()
+                    : Objects.requireNonNull(strings).size();
             objects.resize(capacity, SpareArrays.NONE);
             for (int group = 0; group < size; group++) {
                 objects.put(group, get(group));

@@ -59,7 +59,7 @@ final class PartialAggregationController {
     /** Hot keys make the rate fall at first, so it is tested again whenever the rows have doubled. */
     private void checkTail(int groups) {
         double rate = (double) (groups - groupsBeforeTail) / (rows - tailStart);
-        // The middles of the two ranges of rows are about half of the later one apart, or more.
+        // The two ranges of rows are over tailStart / 2 apart, so MAX_KEYS keys would lower the rate further.
         if (tailStart > 0 && rate > Math.max(MAX_TAIL_RATE, tailRate * Math.exp(-tailStart / 2.0 / MAX_KEYS))) {
             maxGroups = Math.max(MIN_GROUP_LIMIT, earlyGroups);
         }
