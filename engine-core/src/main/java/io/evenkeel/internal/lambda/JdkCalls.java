@@ -350,7 +350,7 @@ final class JdkCalls {
                 : value == Special.NULL || isImmutable(value.type());
     }
 
-    private static boolean areInert(List<Value> arguments) {
+    static boolean areInert(List<Value> arguments) {
         return arguments.stream().allMatch(JdkCalls::isInert);
     }
 

@@ -78,7 +78,7 @@ final class StreamCalls {
                 areOwn ? streamOf(arguments.get(0)) : null;
             case "List.of", "Arrays.asList", "Collections.singletonList", "Collections.emptyList" ->
                 areOwn ? JdkCalls.IMMUTABLE_COLLECTION : null;
-            case "Collectors.joining" -> arguments.stream().allMatch(JdkCalls::isInert) ? JOINING : null;
+            case "Collectors.joining" -> JdkCalls.areInert(arguments) ? JOINING : null;
             default -> null;
         };
     }
@@ -93,8 +93,7 @@ final class StreamCalls {
         } else if (OPTIONAL_NUMBERS.contains(owner)) {
             return name.equals("orElse") || name.startsWith("getAs") ? resultOf(method) : null;
         } else if (owner == String.class || owner == Pattern.class) {
-            return BaseStream.class.isAssignableFrom(method.getReturnType())
-                            && arguments.stream().allMatch(JdkCalls::isInert)
+            return BaseStream.class.isAssignableFrom(method.getReturnType()) && JdkCalls.areInert(arguments)
                     ? VALUES
                     : null;
         }

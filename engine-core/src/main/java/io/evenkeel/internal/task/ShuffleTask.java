@@ -16,6 +16,7 @@ import io.evenkeel.internal.exec.exchange.PartitionedOutput;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.exchange.RowOutput;
 import io.evenkeel.internal.exec.exchange.SortedRoundRobinOutput;
+import io.evenkeel.internal.exec.operator.CancellationCheck;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ComputedPairs;
@@ -41,9 +42,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The end of a map task: opens a writer, pushes the rows into it, and commits. Stateless. */
 final class ShuffleTask {
-
-    /** The number of rows between two checks for cancellation. */
-    private static final int CHECK_EVERY = 1 << 12;
 
     /** With fewer reducers, their sizes bound the rows of a key too loosely for the tracker to skip any. */
     private static final int MIN_REDUCERS_TO_SKIP = 8;
@@ -190,19 +188,17 @@ final class ShuffleTask {
         private final RowOutput output;
 
         private final TaskContext context;
-        private int sinceCheck;
+        private final CancellationCheck cancellation;
 
         Checked(RowOutput output, TaskContext context) {
             this.output = output;
             this.context = context;
+            this.cancellation = new CancellationCheck(context);
         }
 
         @Override
         public boolean accept(Object row) throws Exception {
-            if (++sinceCheck == CHECK_EVERY) {
-                sinceCheck = 0;
-                context.checkCancelled();
-            }
+            cancellation.run();
             return output.accept(row);
         }
 

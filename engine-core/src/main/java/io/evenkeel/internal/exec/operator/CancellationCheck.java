@@ -6,13 +6,13 @@ import io.evenkeel.operator.TaskContext;
  * Checks for cancellation at intervals while a function produces rows without reading any, which the source cannot
  * notice. Confined to the task's thread.
  */
-final class CancellationCheck implements Runnable {
+public final class CancellationCheck implements Runnable {
     private static final int ROWS_PER_CHECK = 1 << 12;
 
     private final TaskContext context;
     private int rows;
 
-    CancellationCheck(TaskContext context) {
+    public CancellationCheck(TaskContext context) {
         this.context = context;
     }
 

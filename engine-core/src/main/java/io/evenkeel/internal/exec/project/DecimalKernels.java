@@ -51,12 +51,10 @@ final class DecimalKernels {
             case "D.abs(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(Math.abs(word)));
             case "D.divide(D,D,int,RoundingMode)" ->
                 divide(operand(of.get(0)), operand(of.get(1)), compiler.word(of.get(2)), mode(of.get(3)));
-            case "D.divide(D,D,RoundingMode)" ->
-                divide(
-                        operand(of.get(0)),
-                        operand(of.get(1)),
-                        operand(of.get(0)).second(),
-                        mode(of.get(2)));
+            case "D.divide(D,D,RoundingMode)" -> {
+                Logical dividend = operand(of.get(0));
+                yield divide(dividend, operand(of.get(1)), dividend.second(), mode(of.get(2)));
+            }
             case "D.divide(D,D)" -> divideByPowerOfTen(of.get(0), of.get(1));
             case "D.intValueExact(D)" -> toIntExact(of.get(0));
             case "D.setScale(D,int,RoundingMode)" -> setScale(of.get(0), compiler.word(of.get(1)), mode(of.get(2)));
