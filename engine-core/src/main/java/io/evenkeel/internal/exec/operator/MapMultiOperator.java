@@ -87,7 +87,10 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
 
         @Override
         public boolean tryAdvance(Sink<? super O> sink) throws Exception {
-            Consumer<O> keep = this::buffer;
+            Consumer<O> keep = row -> {
+                onRow.run();
+                buffer(row);
+            };
             while (pending.isEmpty()) {
                 if (!input.tryAdvance(row -> {
                     function.accept(row, keep);

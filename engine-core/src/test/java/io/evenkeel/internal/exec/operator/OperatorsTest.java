@@ -454,6 +454,19 @@ class OperatorsTest {
         }
     }
 
+    @Test
+    void aCancelledTaskStopsWhileItBuffersTheResultsOfMapMulti() throws Exception {
+        RecordedTask task = new RecordedTask(0, 0);
+        task.cancel();
+        Operator<Integer, Integer> operator = new MapMultiOperator<Integer, Integer>(
+                (row, results) -> Collections.nCopies(10_000, row).forEach(results));
+
+        try (Records<Integer> rows =
+                operator.open(new IteratorRecords<>(List.of(0).iterator()), task)) {
+            assertThatThrownBy(() -> rows.tryAdvance(row -> true)).hasMessageContaining("cancelled");
+        }
+    }
+
     private static Records<Integer> endless() {
         Records<Integer> one = new IteratorRecords<>(List.of(0).iterator());
         return new FlatMapOperator<Integer, Integer>(OperatorsTest::countingFrom).open(one, new RecordedTask(0, 0));
