@@ -55,7 +55,7 @@ final class BestRanks {
             winners = new int[count];
         }
         column.gather(positions, count, firsts, seconds);
-        if (size > ObjectSlots.FEW) {
+        if (size > GroupedAccumulator.CACHED_GROUPS) {
             prefetch(groups, count);
         }
         return select(groups, count, column.type().javaType() == BigDecimal.class);

@@ -89,7 +89,7 @@ final class ComparedFields {
      * @param targets receives their groups
      */
     int select(int[] positions, int[] groups, int count, int[] winners, int[] targets) {
-        if (size > ObjectSlots.FEW && width > 0) {
+        if (size > GroupedAccumulator.CACHED_GROUPS && width > 0) {
             prefetched = GroupedAccumulator.prefetchRows(words, width, groups, count);
         }
         int found = 0;

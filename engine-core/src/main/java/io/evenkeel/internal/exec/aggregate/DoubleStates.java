@@ -38,7 +38,7 @@ final class DoubleStates {
 
     /** Loads one slot of some groups, so that the cache misses overlap more than in a long loop. */
     void prefetch(int[] groups, int count, int offset) {
-        for (int row = 0; row < count && values.length > ObjectSlots.FEW; row++) {
+        for (int row = 0; row < count && values.length > GroupedAccumulator.CACHED_GROUPS; row++) {
             touched += Double.doubleToRawLongBits(values[GroupedAccumulator.id(groups[row]) * width + offset]);
         }
     }

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class GroupedAccumulator<V, C> {
 
+    /**
+     * The states of more groups are prefetched. They would fit into the second-level cache, but the scan and the joins evict
+     * them between two batches.
+     */
+    static final int CACHED_GROUPS = 1 << 9;
+
     /** Starts a group with a value. */
     abstract void create(int group, @Nullable V value) throws Exception;
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
@@ -41,22 +42,35 @@ final class GroupedDecimals extends GroupedWords {
         }
     }
 
+    /**
+     * A term of a smaller scale than the sum takes the same branch as one of the same scale, since prices and {@link BigDecimal#ZERO}
+     * alternate unpredictably.
+     */
     private void add(int group, long count, long unscaled, int scale) {
+        long[] all = words;
         int at = group * WIDTH;
-        long present = words[at + 1];
-        long sum = present + unscaled;
-        if (words[at] == 0) {
-            words[at + 1] = unscaled;
-            words[at + 2] = scale;
-        } else if (words[at + 2] == scale && ((present ^ sum) & (unscaled ^ sum)) >= 0) {
-            words[at + 1] = sum;
-        } else {
-            addSlowly(group, BigDecimal.valueOf(unscaled, scale));
+        long zeros = all[at + 2] - scale;
+        boolean isEmpty = all[at] == 0;
+        all[at] += count;
+        if (isEmpty) {
+            all[at + 1] = unscaled;
+            all[at + 2] = scale;
+            return;
+        } else if (zeros >= 0 && zeros <= LogicalType.MAX_DECIMAL_DIGITS) {
+            long factor = WideDecimals.powerOfTen((int) zeros);
+            long term = unscaled * factor;
+            long present = all[at + 1];
+            long sum = present + term;
+            if (Math.multiplyHigh(unscaled, factor) == term >> (Long.SIZE - 1)
+                    && ((present ^ sum) & (term ^ sum)) >= 0) {
+                all[at + 1] = sum;
+                return;
+            }
         }
-        words[at] += count;
+        addSlowly(group, BigDecimal.valueOf(unscaled, scale));
     }
 
-    /** Adds a term of another scale, or one that overflows the long. */
+    /** Adds a term of a larger scale, or one that overflows the long. */
     private void addSlowly(int group, BigDecimal term) {
         int at = group * WIDTH;
         BigDecimal sum = BigDecimal.valueOf(words[at + 1], (int) words[at + 2]).add(term);
@@ -122,23 +136,25 @@ final class GroupedDecimals extends GroupedWords {
         return input + 1;
     }
 
-    /** A value that does not fit the words has the unscaled word 0, so only such rows are read as objects. */
+    /** Only a value that does not fit the words is read as an object. */
     private void addColumn(
             int[] groups, RowValues rows, LateValues late, RowForm.Logical column, @Nullable Vector isPresent)
             throws Exception {
-        Vector unscaled = rows.columns()[column.first()];
-        Vector scales = rows.columns()[column.second()];
         int[] positions = rows.positions();
+        int end = rows.size() == 0 ? 0 : positions[rows.size() - 1] + 1;
+        long[] unscaled = rows.columns()[column.first()].words(end);
+        long[] scales = rows.columns()[column.second()].words(end);
+        long[] overflows = rows.columns()[column.overflow()].words(end);
+        long[] flags = isPresent == null ? null : isPresent.words(end);
         for (int row = 0; row < rows.size(); row++) {
             int at = positions[row];
-            if (isPresent != null && isPresent.get(at) == 0) {
+            if (flags != null && flags[at] == 0) {
                 continue;
             }
-            long word = unscaled.get(at);
-            if (word == 0) {
-                add(id(groups[row]), CombiningLoops.value(late, rows, row));
+            if (overflows[at] == 0) {
+                add(id(groups[row]), 1, unscaled[at], (int) scales[at]);
             } else {
-                add(id(groups[row]), 1, word, (int) scales.get(at));
+                add(id(groups[row]), CombiningLoops.value(late, rows, row));
             }
         }
     }

@@ -80,18 +80,9 @@ abstract class GroupedWords extends GroupedAccumulator<Object, Object[]> {
 
     @Override
     final void prefetch(int[] groups, int count) {
-        if (words.length > ObjectSlots.FEW * WIDTH) {
-            touched = touch(words, groups, count);
+        if (words.length > CACHED_GROUPS * WIDTH) {
+            touched = prefetchRows(words, WIDTH, groups, count);
         }
-    }
-
-    private static long touch(long[] words, int[] groups, int count) {
-        long all = 0;
-        for (int row = 0; row < count; row++) {
-            int first = id(groups[row]) * WIDTH;
-            all += words[first] + words[first + WIDTH - 1];
-        }
-        return all;
     }
 
     @Override

@@ -70,7 +70,7 @@ final class ReducedRows {
             spread(batch.column(layout.columns().get(word)).words(count), count, word);
         }
         strings.forEach(column -> column.mark(values, count));
-        if (size > ObjectSlots.FEW) {
+        if (size > GroupedAccumulator.CACHED_GROUPS) {
             prefetched = GroupedAccumulator.prefetchRows(states, width, groups, count);
         }
         int added = reducer.reduceAll(states, groups, values, count, width);
