@@ -43,7 +43,7 @@ final class Calls {
 
     final Findings findings;
     final ValueOperations values;
-    final LocalObjects objects = new LocalObjects();
+    final LocalObjects objects;
     private final JdkCalls jdk;
     private final AccumulatorCalls accumulators = new AccumulatorCalls();
 
@@ -62,6 +62,7 @@ final class Calls {
     /** @param elements what {@link #elements} returned in the previous pass */
     Calls(Findings findings, Map<Object, Value> elements) {
         this.findings = findings;
+        this.objects = new LocalObjects(findings.path != null);
         this.traversal = findings.path == null ? null : findings.path.traversal;
         this.values = new ValueOperations(findings);
         this.jdk = new JdkCalls(findings, values);
@@ -86,6 +87,9 @@ final class Calls {
         Method resolved = MethodResolver.resolve(owner, name + type.toMethodDescriptorString());
         if (resolved == null) {
             return findings.unknown("calls " + owner.getSimpleName() + '.' + name, arguments, type.returnType());
+        }
+        if (ClassFiles.isJdk(resolved.getDeclaringClass())) {
+            findings.passesOn(arguments);
         }
         Value streamed = containers == null ? null : streams.call(owner, resolved, arguments);
         if (streamed != null) {
@@ -237,6 +241,9 @@ final class Calls {
 
     /** Returns the object that a constructor builds at an allocation site. */
     Value construct(Class<?> type, MethodType constructor, List<Value> arguments, Object site) {
+        if (ClassFiles.isJdk(type)) {
+            findings.passesOn(arguments);
+        }
         Value modelled = containers != null
                 ? containers.construct(type, constructor, arguments, site)
                 : findings.path == null ? null : ComparisonCalls.construct(type, arguments);
@@ -251,7 +258,9 @@ final class Calls {
             return values.struct(type, arguments);
         }
         Value object = new Instance(type, true);
-        if (findings.path != null && findings.path.tracksObjects()) {
+        if (findings.path != null
+                ? findings.path.tracksObjects()
+                : findings.tracksBeans && RecordShape.isPlainBean(type)) {
             objects.allocate(object);
         }
         List<Value> all = new ArrayList<>(List.of(object));
@@ -275,6 +284,7 @@ final class Calls {
         if (findings.harmless != null) {
             findings.harmless.passes(arguments);
         }
+        findings.passesOn(arguments);
         ExpressionBuilder expressions = findings.expressions();
         Value joined = expressions == null
                 ? null
@@ -354,7 +364,8 @@ final class Calls {
         Value result = new MethodInterpreter(this, owner, type.returnType(), arguments)
                 .run(found.get().code());
         active.remove(found.get());
-        if (findings.path == null) { // on a path, equal abstract arguments may take different branches
+        // On a path, equal abstract arguments may take different branches. Equal beans may have different fields.
+        if (findings.path == null && !findings.tracksBeans) {
             results.put(found.get(), result);
         }
         return result;

@@ -98,6 +98,9 @@ final class Fields {
             Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
             Field field = Objects.requireNonNull(resolve(ClassFiles.load(access.owner, context), access.name, type));
             objects.put(owner, field, type.isPrimitive() ? values.convert(value, type) : value);
+            if (findings.tracksBeans) {
+                return new Computed(void.class);
+            }
         }
         return values.compute(void.class, value);
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Findings {
 
     static final String UNSTABLE_HASH = "uses a hash code that differs between JVMs, such as that of an enum";
+    private static final String LOST_BEAN = "uses a new bean in a way that is not tracked";
 
     private final @Nullable InputShape rows;
     private final Set<Value> consumed = new HashSet<>();
@@ -45,10 +46,38 @@ final class Findings {
     /** Null if all paths are analysed together. */
     final @Nullable ExecutionPath path;
 
+    /**
+     * Whether the fields of new beans are {@linkplain LocalObjects tracked} in a function that is known not to branch. A value
+     * that is stored in one does not count as read. So the function is reported as impure if such a bean is used in any other way
+     * than through its fields, or if the JDK could call back, which may repeat or skip an assignment.
+     */
+    final boolean tracksBeans;
+
     Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless, @Nullable ExecutionPath path) {
+        this(rows, harmless, path, false);
+    }
+
+    private Findings(
+            @Nullable InputShape rows,
+            @Nullable HarmlessCalls harmless,
+            @Nullable ExecutionPath path,
+            boolean tracksBeans) {
         this.rows = rows;
         this.harmless = harmless;
         this.path = path;
+        this.tracksBeans = tracksBeans;
+    }
+
+    /** Returns the findings of an analysis that {@link #tracksBeans}. */
+    static Findings trackingBeans(@Nullable InputShape rows) {
+        return new Findings(rows, null, null, true);
+    }
+
+    /** Records that code which is not interpreted gets some values. */
+    void passesOn(List<Value> arguments) {
+        if (tracksBeans && !JdkCalls.areInert(arguments)) {
+            impure(LOST_BEAN);
+        }
     }
 
     /** Returns the result of a call whose side effect is tolerated, or that the path understands; otherwise null. */
@@ -81,6 +110,12 @@ final class Findings {
     Analysis finish(Value result) {
         if (hashesElements && storesUnstableHash) {
             impure(UNSTABLE_HASH);
+        }
+        if (tracksBeans
+                && (branches
+                        || LocalObjects.hasNewBean(result)
+                        || consumed.stream().anyMatch(LocalObjects::hasNewBean))) {
+            impure(LOST_BEAN);
         }
         selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
         return new Analysis(

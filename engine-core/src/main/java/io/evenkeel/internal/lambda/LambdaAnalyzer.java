@@ -196,7 +196,21 @@ public final class LambdaAnalyzer {
                 () -> FunctionKey.forAnalysis(function, MAX_CACHED_VALUES),
                 List.of(type, Optional.ofNullable(rows), arguments, classes),
                 LambdaAnalyzer::failed,
-                () -> interpret(function, type, arguments, () -> new Findings(rows, null, null)));
+                () -> interpretAllPaths(function, type, arguments, rows));
+    }
+
+    /** A map that fills a bean without branching is interpreted again, so that the bean becomes a record of its fields. */
+    private static Analysis interpretAllPaths(
+            Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
+        Analysis general = interpret(function, type, arguments, () -> new Findings(rows, null, null));
+        if (type != SerializableFunction.class
+                || !general.isPureInTask()
+                || general.branches()
+                || !LocalObjects.hasNewBean(general.result())) {
+            return general;
+        }
+        Analysis exact = interpret(function, type, arguments, () -> Findings.trackingBeans(rows));
+        return exact.isPureInTask() ? exact : general;
     }
 
     /** @param context everything besides the function that the result depends on */

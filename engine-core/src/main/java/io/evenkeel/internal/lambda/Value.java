@@ -69,7 +69,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
     /** A primitive part of the input after one widening conversion, boxed or not. The part already counts as read. */
     record Widened(Input source, Class<?> type) implements Value {}
 
-    /** A record built by a canonical constructor that only assigns the components, or a bean that was pruned or traced. */
+    /** A record built by a canonical constructor that only assigns the components, or a bean that was pruned or tracked. */
     record Struct(Class<?> type, List<Value> parts) implements Value {
 
         public Struct {
@@ -79,8 +79,9 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public PartsRead reads(PartsRead ofThis) {
             List<String> accessors = PartsRead.accessors(type);
-            boolean isAll =
-                    ofThis.isAll() || !accessors.containsAll(ofThis.parts().keySet());
+            boolean isAll = ofThis.isAll()
+                    || !ofThis.parts().keySet().stream()
+                            .allMatch(part -> accessors.contains(part) || part.equals(PartsRead.exactClass(type)));
             PartsRead read = PartsRead.NOTHING;
             for (int i = 0; i < parts.size(); i++) {
                 PartsRead ofPart = isAll ? PartsRead.ALL : ofThis.parts().get(accessors.get(i));

@@ -129,7 +129,7 @@ public final class DecimalLineage {
             for (String accessor : part.path()) {
                 value = value.part(accessor.substring(accessor.lastIndexOf('.') + 1));
             }
-        } else if (result instanceof Value.Struct record) {
+        } else if (result instanceof Value.Struct record && record.type().isRecord()) {
             RecordComponent[] components = record.type().getRecordComponents();
             for (int i = 0; i < components.length; i++) {
                 value = value.with(
