@@ -331,7 +331,7 @@ final class ExpressionBuilder {
             roots.remove(cast);
             return new Captured(String.valueOf((char) code.number().intValue()));
         } else if (declared.isPrimitive()) {
-            return declared == value.type() && declared == Primitives.onStack(declared)
+            return declared == value.type() && declared != byte.class && declared != short.class
                     ? call(method(String.class, "valueOf", declared), List.of(value))
                     : null;
         } else if (path.shapeOf(value) != null && path.findings.isNullable(value)) {

@@ -15,9 +15,12 @@ import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the values of a {@link Trace} into a {@link VectorProgram}. A compiled value is a {@link RowForm} over its
@@ -29,11 +32,23 @@ final class ExpressionCompiler {
 
     private final RowForm rows;
     private final Map<Value, RowForm> compiled = new HashMap<>();
+    private final Set<Expression> memoized = new HashSet<>();
+
+    /** The compiler of the last test before this program; null if there is none. */
+    private final @Nullable ExpressionCompiler previous;
+
+    private final Map<ExpressionCompiler, InheritedValues> inherited = new HashMap<>();
 
     /** Starts an empty program on rows of a form. */
     ExpressionCompiler(RowForm rows, FunctionResources resources) {
+        this(rows, resources, null);
+    }
+
+    /** Starts a program that runs after another one on some of its rows, and reuses its expressions. */
+    ExpressionCompiler(RowForm rows, FunctionResources resources, @Nullable ExpressionCompiler previous) {
         this.rows = rows;
         this.resources = resources;
+        this.previous = previous;
     }
 
     /** Returns the form of a value that is not null: a {@link Column} of primitives or strings, or a {@link Logical}. */
@@ -49,7 +64,7 @@ final class ExpressionCompiler {
 
     private RowForm addSteps(Value value) {
         if (value instanceof Expression expression) {
-            return kernel(expression).orElseGet(() -> MemoizedCall.compile(this, expression));
+            return kernel(expression).orElseGet(() -> memoize(expression));
         } else if (value instanceof Value.Input input) {
             RowForm form = load(find(input));
             NotVectorizableException.unless(form.valueType() == Primitives.unbox(input.type()));
@@ -58,6 +73,12 @@ final class ExpressionCompiler {
             return NumberKernels.cast(program, (Column) compile(widened.source()), Primitives.unbox(widened.type()));
         }
         return constant(literal(value));
+    }
+
+    private RowForm memoize(Expression expression) {
+        memoized.add(expression);
+        RowForm known = inherit(expression, true);
+        return known != null ? known : MemoizedCall.compile(this, expression);
     }
 
     /** Compiles a value of one word, and returns its register. */
@@ -69,6 +90,7 @@ final class ExpressionCompiler {
     /** Compiles an expression if there is a kernel for its operation. */
     Optional<RowForm> kernel(Expression expression) {
         RowForm form = compiled.get(expression);
+        form = form != null ? form : inherit(expression, false);
         if (form == null && expression.name().equals(Expression.SIZE)) {
             form = sizes(lists(find((Value.Input) expression.operands().get(0))));
         }
@@ -85,6 +107,23 @@ final class ExpressionCompiler {
             compiled.put(expression, form);
         }
         return Optional.ofNullable(form);
+    }
+
+    /**
+     * Returns null unless an earlier program has computed the expression.
+     *
+     * @param isMemoized whether it has no kernel. A call around it then needs its inputs, which may repeat more than its words.
+     */
+    private @Nullable RowForm inherit(Expression expression, boolean isMemoized) {
+        for (ExpressionCompiler earlier = previous; earlier != null; earlier = earlier.previous) {
+            RowForm form = earlier.compiled.get(expression);
+            if (form != null && earlier.memoized.contains(expression) == isMemoized) {
+                return inherited
+                        .computeIfAbsent(earlier, source -> new InheritedValues(source.program, program))
+                        .inherit(form);
+            }
+        }
+        return null;
     }
 
     /** Returns the form of a part of the input over the columns of the batch. */

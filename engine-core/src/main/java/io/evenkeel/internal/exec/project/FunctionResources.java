@@ -1,7 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Positions;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.Map;
 
 /** What the programs of one {@link VectorizedFunction} share, and the limit of their memory. Confined to the task's thread. */
 final class FunctionResources {
+    /** The limit in registers of a full batch. Each path takes only some of the rows, so all paths may have far more. */
     private static final int MAX_REGISTERS = 512;
 
     /** The table and the results of a memo count as this many registers, unless it covers a large lookup table. */
@@ -22,18 +25,30 @@ final class FunctionResources {
 
     final DeclinedRows declined = new DeclinedRows();
 
+    /** The positions of a full batch; must not be modified. */
+    final int[] allRows = new int[Batch.MAX_ROWS];
+
     private BitSet distinct = new BitSet();
-    private int registers;
+    private long words;
+
+    FunctionResources() {
+        Positions.ascend(0, allRows.length, allRows);
+    }
 
     /** Declares that these columns, if there are any, have too many combinations for a memo. */
     void expectDistinct(BitSet columns) {
         distinct = columns;
     }
 
-    /** Ends the evaluation if there is no room for more registers. */
-    void reserve(int more) {
-        registers += more;
-        NotVectorizableException.unless(registers <= MAX_REGISTERS);
+    /** Ends the evaluation if there is no room for more registers of a full batch. */
+    void reserve(int registers) {
+        reserve(registers, Batch.MAX_ROWS);
+    }
+
+    /** Ends the evaluation if there is no room for more rows in some registers. */
+    void reserve(int registers, int rows) {
+        words += (long) registers * rows;
+        NotVectorizableException.unless(words <= (long) MAX_REGISTERS * Batch.MAX_ROWS);
     }
 
     /** Ends the evaluation unless a memo whose inputs include these columns may pay, and there is room for it. */
@@ -44,7 +59,7 @@ final class FunctionResources {
 
     /** Returns whether there is room for a memo that a kernel can do without. Half of the memory is left for other steps. */
     boolean tryReserveMemo() {
-        boolean hasRoom = registers + MEMO_REGISTERS <= MAX_REGISTERS / 2;
+        boolean hasRoom = words / Batch.MAX_ROWS + MEMO_REGISTERS <= MAX_REGISTERS / 2;
         reserve(hasRoom ? MEMO_REGISTERS : 0);
         return hasRoom;
     }

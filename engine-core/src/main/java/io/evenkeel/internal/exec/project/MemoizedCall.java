@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +33,11 @@ final class MemoizedCall {
         Object get(Vector[] registers, int row);
     }
 
+    /** The limit for the distinct strings of one input, which rises by the second size for each entry of a table. */
+    private static final int MAX_STRING_BYTES = 1 << 19;
+
+    private static final int BYTES_PER_ENTRY = 32;
+
     private final List<RowForm> inputs = new ArrayList<>();
     private final Operand call;
     private final Class<?> type;
@@ -44,8 +49,9 @@ final class MemoizedCall {
     private final List<VectorWriter> writers;
     private Vector[] results = {};
 
-    private MemoizedCall(ExpressionCompiler compiler, Expression expression) {
-        this.call = invocation(compiler, expression, inputs);
+    private MemoizedCall(ExpressionCompiler compiler, Expression expression, int entries) {
+        long maxBytes = MAX_STRING_BYTES + (long) BYTES_PER_ENTRY * MemoizedColumns.affordable(entries);
+        this.call = invocation(compiler, expression, form -> addInput(compiler.program, form, maxBytes));
         this.type = Primitives.unbox(expression.type());
         this.logical = LogicalType.of(type).orElse(null);
         NotVectorizableException.unless(logical != null || type.isPrimitive() || type == String.class);
@@ -58,7 +64,7 @@ final class MemoizedCall {
     static RowForm compile(ExpressionCompiler compiler, Expression expression) {
         int entries = tableEntries(expression);
         compiler.resources.reserveMemo(entries > Batch.MAX_ROWS ? new BitSet() : columnsRead(compiler, expression));
-        return new MemoizedCall(compiler, expression).addSteps(compiler, entries);
+        return new MemoizedCall(compiler, expression, entries).addSteps(compiler, entries);
     }
 
     /** Returns the size of the largest table that the calls look up, which predicts the number of their inputs. */
@@ -84,10 +90,19 @@ final class MemoizedCall {
         return columns;
     }
 
+    /** Returns the registers from which the calls read an input. */
+    private RowForm addInput(VectorProgram program, RowForm form, long maxBytes) {
+        RowForm input = form instanceof Column column && column.type() == String.class
+                ? new Column(program.add(new InternedStrings(column.number(), maxBytes)), String.class)
+                : form;
+        inputs.add(input);
+        return input;
+    }
+
     private RowForm addSteps(ExpressionCompiler compiler, int expectedInputs) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
         memo.expectValues(expectedInputs);
-        int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
+        int[] allRows = compiler.resources.allRows;
         int first = compiler.program.add((registers, count) -> {
             Vector[] found = memo.compute(registers, count, allRows, count);
             if (found == null) {
@@ -102,8 +117,12 @@ final class MemoizedCall {
                         type, first, compiler.program.add((registers, count) -> results[results.length - 1]));
     }
 
-    /** Returns the call of an expression's method, and adds the values in registers that it reads to a list. */
-    static Operand invocation(ExpressionCompiler compiler, Expression expression, List<RowForm> inputs) {
+    /**
+     * Returns the call of an expression's method.
+     *
+     * @param inputs gets each value in registers that the call needs, and returns the registers to read it from
+     */
+    static Operand invocation(ExpressionCompiler compiler, Expression expression, UnaryOperator<RowForm> inputs) {
         Method method = expression.method();
         if (method == null) {
             throw new NotVectorizableException();
@@ -126,15 +145,14 @@ final class MemoizedCall {
         };
     }
 
-    private static Operand operand(ExpressionCompiler compiler, Value value, List<RowForm> inputs) {
+    private static Operand operand(ExpressionCompiler compiler, Value value, UnaryOperator<RowForm> inputs) {
         if (ExpressionCompiler.isLiteral(value)) {
             Object constant = ExpressionCompiler.literal(value);
             return (registers, row) -> constant;
         } else if (value instanceof Expression nested && compiler.kernel(nested).isEmpty()) {
             return invocation(compiler, nested, inputs);
         }
-        RowForm form = compiler.compile(value);
-        inputs.add(form);
+        RowForm form = inputs.apply(compiler.compile(value));
         if (form instanceof Logical words) {
             return (registers, row) -> words.type()
                     .make(

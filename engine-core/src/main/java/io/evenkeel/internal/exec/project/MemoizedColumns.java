@@ -87,7 +87,12 @@ final class MemoizedColumns implements ColumnFunction {
 
     /** Allows a call and a result for each of so many values, although they take a while to repeat. */
     void expectValues(int values) {
-        expectedValues = Math.min(values, MAX_EXPECTED_VALUES);
+        expectedValues = affordable(values);
+    }
+
+    /** Returns for how many of some expected values a memo makes room. */
+    static int affordable(int values) {
+        return Math.min(values, MAX_EXPECTED_VALUES);
     }
 
     /** Also returns null if memoising does not pay. It must not be used again after that. */

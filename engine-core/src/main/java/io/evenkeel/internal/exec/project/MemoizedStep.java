@@ -3,11 +3,9 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.lambda.Value.Expression;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class MemoizedStep implements VectorProgram.Step {
     private final ColumnFunction kernel;
     private final DeclinedRows declined;
-    private final int[] allRows = IntStream.range(0, Batch.MAX_ROWS).toArray();
+    private final int[] allRows;
     private @Nullable MemoizedColumns memo;
 
-    private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel, DeclinedRows declined) {
+    private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel, FunctionResources resources) {
         this.kernel = kernel;
-        this.declined = declined;
+        this.declined = resources.declined;
+        this.allRows = resources.allRows;
         this.memo = memo;
     }
 
@@ -34,7 +33,7 @@ final class MemoizedStep implements VectorProgram.Step {
                 .toList();
         MemoizedColumns memo =
                 compiler.resources.tryReserveMemo() ? MemoizedColumns.ofValues(inputs, List.of(type), kernel) : null;
-        return new Column(compiler.program.add(new MemoizedStep(memo, kernel, compiler.resources.declined)), type);
+        return new Column(compiler.program.add(new MemoizedStep(memo, kernel, compiler.resources)), type);
     }
 
     @Override

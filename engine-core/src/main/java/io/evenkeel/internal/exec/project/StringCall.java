@@ -13,6 +13,7 @@ import io.evenkeel.internal.vector.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ final class StringCall implements ColumnFunction {
         this.strings = compiler.word(TimeParsers.parserOf(call).operands().get(0));
         this.first = integer(compiler, call.operands(), 1);
         this.second = integer(compiler, call.operands(), 2);
-        this.method = call.method() == null ? null : MemoizedCall.invocation(compiler, call, new ArrayList<>());
+        this.method = call.method() == null ? null : MemoizedCall.invocation(compiler, call, UnaryOperator.identity());
         this.returnsStrings = call.type() == String.class;
         this.firstLetter =
                 call.name().equals("String.toUpperCase") ? 'a' : call.name().equals("String.toLowerCase") ? 'A' : 0;

@@ -10,14 +10,12 @@ import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.record.Primitives;
-import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +37,6 @@ public final class UnnestedRows {
 
     /** The columns of the rows followed by those of the elements. */
     private final Vector[] pairs;
-
-    private final int[] allPairs = IntStream.range(0, Batch.MAX_ROWS).toArray();
 
     private boolean selects;
 
@@ -121,7 +117,7 @@ public final class UnnestedRows {
                             ? into -> into.pick(rows.columns()[number], elements.parents, 0, size)
                             : into -> elements.load(number - width, into));
         }
-        Vector[] columns = function.compute(pairs, size, allPairs, size);
+        Vector[] columns = function.compute(pairs, size, function.resources.allRows, size);
         if (calls != null) {
             calls.finish(columns != null);
         }

@@ -40,6 +40,7 @@ final class VectorProgram {
     private Vector[] registers = {};
     private Vector[] columns = {};
     private int[] positions = {};
+    private int rows;
 
     /** Appends a step, and returns its register, as the following methods do. */
     @CanIgnoreReturnValue
@@ -139,6 +140,16 @@ final class VectorProgram {
         return positions;
     }
 
+    /** Returns the number of these rows. */
+    int rows() {
+        return rows;
+    }
+
+    /** Returns a register that was filled for these rows. */
+    Vector register(int number) {
+        return registers[number];
+    }
+
     /** Returns the number of registers. */
     int size() {
         return steps.size();
@@ -148,6 +159,7 @@ final class VectorProgram {
     Vector[] run(Vector[] batch, int[] selected, int count) {
         columns = batch;
         positions = selected;
+        rows = count;
         registers = registers.length == steps.size() ? registers : new Vector[steps.size()];
         for (int i = 0; i < registers.length; i++) {
             registers[i] = steps.get(i).run(registers, count);

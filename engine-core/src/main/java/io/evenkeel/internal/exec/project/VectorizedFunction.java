@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a function on vectors, without calling it and without creating objects. Its branches split the rows of a
- * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows. A path is
+ * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows, unless an earlier test has. A path is
  * {@linkplain LambdaAnalyzer#trace traced} and compiled when the first row takes it, which also proves that it is pure.
  *
  * <p>It gives up if an operation would throw or overflow, or a row takes a path that is not understood. The function is
@@ -100,7 +100,7 @@ final class VectorizedFunction implements ColumnFunction {
             }
             resources.matches.values().forEach(RegexMatches::clear);
             if (count > 0) {
-                root = root == null ? new Node(List.of(), trace(List.of())) : root;
+                root = root == null ? new Node(List.of(), trace(List.of()), null) : root;
                 root.evaluate(columns, positions, count);
             }
             int[] declined = resources.declined.toArray();
@@ -141,10 +141,18 @@ final class VectorizedFunction implements ColumnFunction {
         private @Nullable Node ifFalse;
         private boolean isDeclined;
 
-        Node(List<Boolean> answers, Trace trace) {
+        /** The size of its program, and the most rows that this has run on. */
+        private int registers;
 
+        private int maxRows;
+
+        /** The compiler of the last test up to and including this node; null if there is none. */
+        private @Nullable ExpressionCompiler tested;
+
+        Node(List<Boolean> answers, Trace trace, @Nullable ExpressionCompiler tested) {
             this.answers = answers;
             this.trace = trace;
+            this.tested = tested;
             try {
                 compile();
             } catch (NotVectorizableException e) {
@@ -153,18 +161,23 @@ final class VectorizedFunction implements ColumnFunction {
         }
 
         private void compile() {
-            ExpressionCompiler compiler = new ExpressionCompiler(form, resources);
+            ExpressionCompiler compiler = new ExpressionCompiler(form, resources, tested);
             if (answers.size() >= trace.tests().size()) {
                 result = new ResultProgram(compiler, trace, resultForm, firstColumn, width);
             } else if (trace.tests().get(answers.size()) instanceof Decision.Initialized used) {
                 initialize(used.type());
             } else {
                 branch = new BranchProgram(compiler, trace.tests().get(answers.size()));
+                tested = compiler;
             }
-            resources.reserve(compiler.program.size());
+            registers = compiler.program.size();
         }
 
         void evaluate(Vector[] columns, int[] positions, int count) {
+            if (count > maxRows) {
+                resources.reserve(registers, count - maxRows);
+                maxRows = count;
+            }
             BranchProgram test = branch;
             if (isDeclined) {
                 for (int i = 0; i < count; i++) {
@@ -208,10 +221,10 @@ final class VectorizedFunction implements ColumnFunction {
             List<Boolean> longer =
                     Stream.concat(answers.stream(), Stream.of(answer)).toList();
             if (answer) {
-                ifTrue = new Node(longer, trace(longer));
+                ifTrue = new Node(longer, trace(longer), tested);
                 return ifTrue;
             }
-            ifFalse = new Node(longer, trace);
+            ifFalse = new Node(longer, trace, tested);
             return ifFalse;
         }
     }

@@ -266,6 +266,25 @@ final class VectorizedFunctionTest {
                 sale -> sale.quantity() == 0 ? 0 : 100 / sale.quantity()));
     }
 
+    private static Pair<String, BigDecimal> graded(Sale sale) {
+        String digits = sale.code().substring(1).trim();
+        BigDecimal taxed = net(sale).multiply(RATE).setScale(2, RoundingMode.HALF_UP);
+        if (digits.startsWith("-") && taxed.compareTo(BigDecimal.ZERO) < 0) {
+            return Pair.of(digits.substring(1), taxed.negate());
+        } else if (digits.endsWith("7")) {
+            return Pair.of(digits, taxed);
+        }
+        return Pair.of(taxed.compareTo(BigDecimal.TEN) > 0 ? digits : "small", taxed.add(RATE));
+    }
+
+    @Test
+    void theValuesOfEarlierTestsAreReused() {
+        assertVectorized(List.of(VectorizedFunctionTest::graded, sale -> {
+            int month = YearMonth.from(sale.day()).getMonthValue();
+            return month > 6 ? (sale.isPaid() ? month * 2 : month) : sale.quantity() > month ? -month : 0;
+        }));
+    }
+
     @Test
     void switchesAndComparisonsOfStringsAreBranches() {
         assertVectorized(List.of(
@@ -332,6 +351,15 @@ final class VectorizedFunctionTest {
     }
 
     @Test
+    void charactersAndBooleansAreAppended() {
+        assertVectorized(List.of(sale -> new StringBuilder()
+                .append(sale.code().charAt(2))
+                .append(sale.shop() == null ? '?' : sale.shop().charAt(1))
+                .append(sale.isPaid())
+                .toString()));
+    }
+
+    @Test
     void aBeanThatIsReturnedTwiceStaysAnObject() {
         ColumnRows rows = columns(sales(1));
         SerializableFunction<Object, Object> twice = sale -> {
@@ -353,7 +381,7 @@ final class VectorizedFunctionTest {
                 sale -> sale.price().movePointRight(17),
                 sale -> sale.price().setScale(-1, RoundingMode.UP),
                 sale -> sale.day().withDayOfMonth(31),
-                sale -> sale.code().repeat(2),
+                sale -> sale.code().repeat(sale.quantity()),
                 sale -> new StringBuilder().append(sale.code()).reverse().toString(),
                 sale -> Size.valueOf(sale.code()),
                 sale -> sale.time().plusSeconds(sale.id()),

@@ -58,6 +58,21 @@ final class VectorizedLookupsTest {
     }
 
     @Test
+    void partsOfDistinctStringsAreLookedUp() throws Exception {
+        List<Sale> lines = IntStream.range(0, 2_000)
+                .mapToObj(row -> new Sale(row + ",c" + row % 4, 0, BigDecimal.valueOf(row, 2)))
+                .toList();
+
+        assertThat(TestColumns.isVectorized(lines, sale -> {
+                    BigDecimal rate = RATES.get(sale.country().split(",")[1]);
+                    return rate == null ? sale.price() : sale.price().multiply(rate);
+                }))
+                .isTrue();
+        assertThat(TestColumns.isVectorized(SALES, sale -> sale.country().repeat(2)))
+                .isTrue();
+    }
+
+    @Test
     void aFailureIsLeftToTheFunction() throws Exception {
         assertThat(isVectorized(sale -> sale.price().add(RATES.get(sale.country()))))
                 .isFalse();
