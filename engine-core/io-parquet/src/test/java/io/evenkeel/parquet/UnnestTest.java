@@ -10,20 +10,25 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Decimal;
+import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,6 +150,159 @@ final class UnnestTest {
             order.items().forEach(item -> lines.add(line(order, item)));
             return lines;
         });
+    }
+
+    private static Line numbered(long number, Item item) {
+        return new Line(number, item.sku(), item.price());
+    }
+
+    @Test
+    void elementsAreNumberedInColumns() throws Exception {
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (int i = 0; i < order.items().size(); i++) {
+                if (order.items().get(i).quantity() > 0) {
+                    lines.add(numbered(order.id() * 10 + i, order.items().get(i)));
+                }
+            }
+            return lines;
+        });
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>();
+            int number = 7;
+            for (Item item : order.items()) {
+                lines.add(numbered(++number, item));
+            }
+            return lines;
+        });
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (Item item : order.items()) {
+                lines.add(numbered(lines.size() + 1L, item));
+            }
+            return lines;
+        });
+        check(
+                Line.class,
+                true,
+                order -> IntStream.range(0, order.items().size())
+                        .filter(i -> i != 1)
+                        .mapToObj(i -> numbered(i, order.items().get(i)))
+                        .toList());
+    }
+
+    @Test
+    void aCounterThatIsNoPositionIsLeftToTheFunction() throws Exception {
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (Item item : order.items()) {
+                if (item.quantity() > 0) {
+                    lines.add(numbered(lines.size(), item));
+                }
+            }
+            return lines;
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            int number = 0;
+            for (Item item : order.items()) {
+                if (item.quantity() > 0) {
+                    lines.add(numbered(number++, item));
+                }
+            }
+            return lines;
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            int number = 0;
+            for (Item item : order.items()) {
+                lines.add(numbered(number++, item));
+            }
+            return number > 2 ? List.of() : lines;
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (int i = 0; i < order.items().size(); i += 2) {
+                lines.add(numbered(i, order.items().get(i)));
+            }
+            return lines;
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (int i = 0; i < order.items().size(); i++) {
+                lines.add(numbered(i, order.items().get(Math.max(0, i - 1))));
+            }
+            return lines;
+        });
+    }
+
+    /** Unnests the lists of some pairs after a shuffle, and returns the number of rows that reach the file one at a time. */
+    private static <E> long checkShuffled(
+            List<Pair<Long, List<E>>> rows, SerializableFunction<Pair<Long, List<E>>, List<Line>> function)
+            throws Exception {
+        List<Line> expected = new ArrayList<>();
+        for (Pair<Long, List<E>> row : rows) {
+            expected.addAll(function.apply(row));
+        }
+        Dataset<Pair<Long, List<E>>> shuffled = session.of(rows).sortBy(Pair::key);
+        String output = directory.resolve("output").toString();
+        shuffled.foreach(row -> {}); // runs the map stage, whose rows are objects
+        ROW_WISE.reset();
+        ParquetFiles.write(shuffled.flatMap(function), output).overwrite(true).saveRecords(Line.class);
+        long rowWise = ROW_WISE.sum();
+        assertThat(ParquetFiles.read(session, output).records(Line.class).collect())
+                .isEqualTo(expected);
+        return rowWise;
+    }
+
+    private static <E> List<Pair<Long, List<E>>> pairs(Function<Order, List<E>> list) {
+        return ALL.stream().map(order -> Pair.of(order.id(), list.apply(order))).toList();
+    }
+
+    @Test
+    void shuffledListsStayInColumns() throws Exception {
+        assertThat(checkShuffled(
+                        pairs(order -> order.items().stream()
+                                .map(item -> order.id() * item.quantity())
+                                .collect(Collectors.toList())),
+                        row -> {
+                            List<Line> lines = new ArrayList<>();
+                            for (long target : row.value()) {
+                                lines.add(new Line(target / row.value().size(), null, null));
+                            }
+                            return lines;
+                        }))
+                .isLessThan(ROWS / 2);
+        assertThat(checkShuffled(
+                        pairs(order -> List.of(LocalDate.ofEpochDay(-order.id()), LocalDate.EPOCH)),
+                        row -> row.value().stream()
+                                .map(day -> new Line(day.toEpochDay(), null, null))
+                                .toList()))
+                .isLessThan(ROWS / 2);
+        assertThat(checkShuffled(
+                        pairs(Order::items),
+                        row -> row.value().stream()
+                                .map(item -> numbered(row.key(), item))
+                                .toList()))
+                .isLessThan(ROWS / 2);
+    }
+
+    @Test
+    void shuffledListsOfOtherKindsAreUnnestedToo() throws Exception {
+        List<Pair<Long, List<String>>> rows = pairs(order -> switch ((int) (order.id() % 500)) {
+            case 100 -> null;
+            case 200 -> Arrays.asList("é", null);
+            case 300 -> Collections.unmodifiableList(new LinkedList<>(List.of("wrapped")));
+            default -> order.items().stream().map(Item::sku).toList();
+        });
+
+        checkShuffled(
+                rows,
+                row -> row.value() == null
+                        ? List.of()
+                        : row.value().stream()
+                                .map(sku -> new Line(row.key(), sku, null))
+                                .toList());
     }
 
     @Test

@@ -107,7 +107,7 @@ final class CollectionCodecs {
             return false;
         }
 
-        private static CollectionKind readKind(ByteReader in) {
+        static CollectionKind readKind(ByteReader in) {
             byte[] bytes = in.array();
             if (in.remaining() < 2 || bytes[in.position()] != KIND_FOLLOWS || bytes[in.position() + 1] != 0) {
                 return CollectionKind.MUTABLE;
@@ -117,7 +117,7 @@ final class CollectionCodecs {
         }
     }
 
-    private static final class ListCodec extends CollectionCodec {
+    private static final class ListCodec extends CollectionCodec implements ListEncoding {
 
         ListCodec(CodecRegistry registry, ElementsCodec elements) {
             super(25, JdkCollections.LIST, registry, elements);
@@ -131,6 +131,16 @@ final class CollectionCodecs {
         @Override
         Object readElements(CollectionKind kind, ByteReader in) {
             return kind.list(elements.read(in));
+        }
+
+        @Override
+        public int readSize(ByteReader in) {
+            return readKind(in) == CollectionKind.WRAPPER ? -1 : ElementsCodec.readSize(in);
+        }
+
+        @Override
+        public Codec<Object> readElementCodec(ByteReader in) {
+            return elements.readCodec(in);
         }
     }
 

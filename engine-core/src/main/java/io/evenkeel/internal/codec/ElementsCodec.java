@@ -63,7 +63,7 @@ final class ElementsCodec {
     Object[] read(ByteReader in) {
         @Nullable Object[] values = new @Nullable Object[readSize(in)];
         if (values.length > 0) {
-            Codec<Object> codec = registry.tags().readReference(in);
+            Codec<Object> codec = readCodec(in);
             for (int i = 0; i < values.length; i++) {
                 values[i] = codec.read(in);
             }
@@ -71,10 +71,15 @@ final class ElementsCodec {
         return values;
     }
 
+    /** Reads what follows a size other than 0. */
+    Codec<Object> readCodec(ByteReader in) {
+        return registry.tags().readReference(in);
+    }
+
     void skip(ByteReader in) {
         int size = readSize(in);
         if (size > 0) {
-            Codec<Object> codec = registry.tags().readReference(in);
+            Codec<Object> codec = readCodec(in);
             for (int i = 0; i < size; i++) {
                 codec.skip(in);
             }

@@ -15,8 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collector;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,10 +28,11 @@ import org.objectweb.asm.tree.analysis.Frame;
 /**
  * Models a traced function that goes once through a list of its row or the parts of a string, and returns a list with
  * at most one result for each element, as SQL's {@code UNNEST} does. It understands a stream with {@code map} and
- * {@code filter}, {@code forEach}, and a for-each loop that adds to an {@code ArrayList}. Confined to one thread.
+ * {@code filter}, {@code forEach}, and a loop that adds to an {@code ArrayList}. Confined to one thread.
  *
  * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave
  * all variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
+ * Only {@link LoopCounters} are exempt.
  */
 @SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and the numbers of a loop
 final class ListTraversal {
@@ -41,6 +40,11 @@ final class ListTraversal {
     static final Input ARGUMENT = Input.ROW.part(PartsRead.KEY, Object.class);
 
     private static final Input ELEMENT = Input.ROW.part(PartsRead.VALUE, Object.class);
+
+    /** For a list in the argument, that element is a pair too. */
+    private static final Input LISTED = ELEMENT.part(PartsRead.KEY, Object.class);
+
+    private static final Input POSITION = ELEMENT.part(PartsRead.VALUE, int.class);
 
     /** Stand for the one iterator, the one list of results of a loop or a stream, and the collector of a list. */
     private static final Value ITERATOR = new Container(Iterator.class, Special.UNSET, null);
@@ -90,6 +94,11 @@ final class ListTraversal {
     private Value split = Special.NULL;
 
     private int index = -1;
+
+    private LoopCounters counters = new LoopCounters();
+
+    /** The size of the list if a loop or a stream goes through its positions; otherwise null. */
+    private @Nullable Value size;
 
     /** The element as far as it has got, and what was added to the results; null for none. */
     private @Nullable Value element;
@@ -175,13 +184,18 @@ final class ListTraversal {
 
     /** Sees each instruction before it is executed. */
     void visit(AbstractInsnNode next, Frame<Value> current) {
+        if (state == State.UNUSED && next.getOpcode() == Opcodes.IF_ICMPGE && current.getStackSize() == 2) {
+            chooseIndex(next, current);
+        }
         boolean isTest = index >= 0
                 ? next.getOpcode() == Opcodes.IF_ICMPGE
                 : next instanceof MethodInsnNode call
                         && call.name.equals("hasNext")
                         && call.owner.equals("java/util/Iterator");
         if (isTest && state == State.BEFORE_LOOP) {
-            if (index >= 0) {
+            if (list instanceof Traversed.ListPart) {
+                counters = new LoopCounters(next, current, RESULTS);
+            } else if (index >= 0) {
                 current.setLocal(index, INDEX);
             }
             header = next;
@@ -193,8 +207,32 @@ final class ListTraversal {
                 && current == frame
                 && first != null
                 && current.getStackSize() == (index < 0 ? 1 : 2)
+                && (size == null || current.getStack(0) == current.getLocal(index))
+                && (state != State.IN_LOOP || counters.haveAdvanced(current, resultCount))
                 && IntStream.range(0, first.getLocals())
-                        .allMatch(i -> isUnchanged(first.getLocal(i), current.getLocal(i)));
+                        .allMatch(i -> counters.has(i) || isUnchanged(first.getLocal(i), current.getLocal(i)));
+    }
+
+    /** Starts a loop if a test is {@code i < list.size()} for a counter from 0. */
+    private void chooseIndex(AbstractInsnNode test, Frame<Value> current) {
+        index = isSize(current.getStack(1))
+                ? new LoopCounters(test, current, RESULTS).indexWith(current.getStack(0))
+                : -1;
+        if (index >= 0) {
+            traversePositions(current.getStack(1));
+            state = State.BEFORE_LOOP;
+        }
+    }
+
+    private boolean isSize(Value value) {
+        return value instanceof Value.Expression call
+                && call.name().equals(Value.Expression.SIZE)
+                && isList(call.operands().get(0));
+    }
+
+    private void traversePositions(Value bound) {
+        size = bound;
+        source = ((Value.Expression) bound).operands().get(0);
     }
 
     private boolean isUnchanged(Value first, Value current) {
@@ -223,7 +261,7 @@ final class ListTraversal {
 
     /** Returns whether a jump with this operand is the test of that loop. */
     boolean isAtLoopBound(Value operand) {
-        return operand == LENGTH && isAtLoopTest();
+        return (operand == LENGTH || operand.equals(size)) && isAtLoopTest();
     }
 
     private boolean isAtLoopTest() {
@@ -233,7 +271,13 @@ final class ListTraversal {
     /** Answers the test of a loop. */
     boolean hasNext() {
         element = state == State.BEFORE_LOOP ? first(source) : null;
-        state = element == null ? State.DONE : State.BEFORE_NEXT;
+        if (element == null) {
+            counters.leave(Objects.requireNonNull(frame));
+            state = State.DONE;
+        } else {
+            counters.enter(Objects.requireNonNull(frame), POSITION);
+            state = size == null ? State.BEFORE_NEXT : State.IN_LOOP;
+        }
         return element != null;
     }
 
@@ -296,7 +340,7 @@ final class ListTraversal {
         if (state == State.UNUSED && isList(receiver)) {
             return ofList(calls, name, receiver, last);
         } else if (state == State.STREAMING && receiver == source) {
-            return ofStream(calls, name, last);
+            return ofStream(calls, method, last);
         } else if (state == State.UNUSED
                 && isOfNothing()
                 && name.equals("stream")
@@ -306,6 +350,10 @@ final class ListTraversal {
         } else if (state == State.UNUSED && name.equals("splitAsStream")) {
             Value array = Objects.requireNonNull(path.expressions).splitByPattern(arguments);
             return array != null && chooseSplit(array) ? streamOf(SPLIT_LIST) : null;
+        } else if (size != null && state != State.DONE && name.equals("get") && isList(receiver)) {
+            return last.equals(POSITION) ? path.findings.typed(LISTED) : null;
+        } else if (state == State.IN_LOOP && name.equals("size") && receiver.equals(RESULTS)) {
+            return counters.resultCount(POSITION, resultCount);
         } else if (receiver.equals(ITERATOR)) {
             return ofIterator(name);
         } else if (receiver.equals(RESULTS)
@@ -334,8 +382,18 @@ final class ListTraversal {
                                         .takeElements(arguments.get(0)));
             case "Arrays.stream", "Stream.of" ->
                 takesArray && chooseSplit(arguments.get(0)) ? streamOf(SPLIT_LIST) : null;
+            case "IntStream.range" ->
+                state == State.UNUSED && LoopCounters.isZero(arguments.get(0)) && isSize(arguments.get(1))
+                        ? streamOfPositions(arguments.get(1))
+                        : null;
             default -> null;
         };
+    }
+
+    private Value streamOfPositions(Value bound) {
+        traversePositions(bound);
+        element = first(source) == null ? null : POSITION;
+        return newStream();
     }
 
     /** Returns a list that has only the result of this path, or an unread one if it is too short. */
@@ -369,14 +427,16 @@ final class ListTraversal {
         return null;
     }
 
-    private @Nullable Value ofStream(Calls calls, String name, Value argument) {
+    private @Nullable Value ofStream(Calls calls, Method method, Value argument) {
+        String name = method.getName();
+        Class<?> callback = method.getParameterCount() == 1 ? method.getParameterTypes()[0] : void.class;
         Value current = element;
         source = Special.UNSET;
-        if (name.equals("map") && argument instanceof Value.Closure) {
-            element = current == null ? null : apply(calls, Function.class, argument, current);
+        if ((name.equals("map") || name.equals("mapToObj")) && argument instanceof Value.Closure) {
+            element = current == null ? null : apply(calls, callback, argument, current);
             return newStream();
         } else if (name.equals("filter") && argument instanceof Value.Closure) {
-            element = current != null && path.holds(apply(calls, Predicate.class, argument, current), sign -> sign != 0)
+            element = current != null && path.holds(apply(calls, callback, argument, current), sign -> sign != 0)
                     ? current
                     : null;
             return newStream();
@@ -422,6 +482,6 @@ final class ListTraversal {
         boolean isEmpty = list instanceof Traversed.Split
                 ? list == Traversed.Split.STRING || path.findings.isNullable(ELEMENT)
                 : Objects.requireNonNull(path.expressions).isEmpty(ofRow);
-        return isEmpty ? null : path.findings.typed(ELEMENT);
+        return isEmpty ? null : path.findings.typed(list instanceof Traversed.ListPart ? LISTED : ELEMENT);
     }
 }

@@ -5,7 +5,7 @@ package io.evenkeel.internal.lambda;
  * one element. The result is a pair of 1 and the function's result for that element, or of 0 if there is none. Immutable.
  */
 public sealed interface Traversed {
-    /** A list in the argument. */
+    /** A list in the argument. Its element is paired with its position. */
     record ListPart(InputShape list) implements Traversed {}
 
     /** The array of {@link String#split}, which takes two traces. */

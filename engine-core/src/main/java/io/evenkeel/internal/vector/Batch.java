@@ -216,6 +216,24 @@ public final class Batch {
         read(in, 0);
     }
 
+    /** Adds a number of encoded rows that follow each other. */
+    public void readAll(ByteReader in, int count) {
+        PrimitiveKind kind = leaves.length == 1 && leaves[0].logical() == null ? leaves[0].kind() : null;
+        if (kind == null) {
+            for (int row = 0; row < count; row++) {
+                read(in);
+            }
+            return;
+        }
+        Vector column = leaves[0].column();
+        column.words(size); // expands a constant
+        long[] words = column.open(size + count);
+        for (int row = size; row < size + count; row++) {
+            words[row] = kind.read(in);
+        }
+        size += count;
+    }
+
     private void read(ByteReader in, int blanks) {
         int row = size++;
         int missing = blanks;

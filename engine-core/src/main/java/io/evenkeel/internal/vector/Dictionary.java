@@ -3,6 +3,7 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.Utf8Strings;
 import java.util.Arrays;
 import java.util.Collections;
@@ -121,6 +122,11 @@ public final class Dictionary {
     @Nullable
     Codec<Object> codec() {
         return codec;
+    }
+
+    /** Returns how to read the entries if all are encoded lists; otherwise null. */
+    public @Nullable ListEncoding listEncoding() {
+        return !hasUnencoded && codec instanceof ListEncoding encoding ? encoding : null;
     }
 
     /** Returns whether all entries are stored as the given codec encodes them. */

@@ -92,6 +92,11 @@ public final class Vector {
         return loader == null;
     }
 
+    /** Returns what will fill the vector; null if it is filled. */
+    public @Nullable Consumer<Vector> loader() {
+        return loader;
+    }
+
     /** Fills a lazy vector. Loops do this first, so that the JIT compiles their reads without the loader. */
     public void preload() {
         Consumer<Vector> pending = loader;

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.RowType;
@@ -10,7 +11,6 @@ import io.evenkeel.internal.codegen.RowForm.Elements;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,9 +52,16 @@ public final class BatchView {
         for (int column = mutable.nextSetBit(0); column >= 0; column = mutable.nextSetBit(column + 1)) {
             Vector ids = columns[column];
             columns[column] = new Vector();
-            columns[column].defer(into -> Dictionary.decodeAll(ids, size, into));
+            columns[column].defer(new MutableColumn(ids, size));
         }
         return new ColumnRows(loops, columns, size, null);
+    }
+
+    /** Returns no rows, in the current form. */
+    ColumnRows none() {
+        Vector[] columns = new Vector[rowType.columns()];
+        Arrays.setAll(columns, column -> new Vector());
+        return new ColumnRows(loops, columns, 0, null);
     }
 
     /** Works like {@link #of}, but decodes a mutable value anew whenever its row is created. */
@@ -100,7 +107,8 @@ public final class BatchView {
     private RowForm form(RowType part, int first) {
         if (part.parts().isEmpty()) {
             mutable.set(first, part.kind() == RowType.Kind.ENCODED && !part.isImmutable());
-            return new Column(first, part.type());
+            boolean isList = part.type() == Object.class && part.codec() instanceof ListEncoding;
+            return new Column(first, isList ? List.class : part.type());
         } else if (part.kind() == RowType.Kind.LOGICAL) {
             int[] next = {first};
             return RowForm.Logical.of(LogicalType.of(part.type()).orElseThrow(), () -> next[0]++);

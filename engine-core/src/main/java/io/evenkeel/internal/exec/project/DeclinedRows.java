@@ -42,7 +42,7 @@ final class DeclinedRows {
     }
 
     int[] toArray() {
-        return positions.stream().toArray();
+        return positions.isEmpty() ? new int[0] : positions.stream().toArray();
     }
 
     /** Returns the first {@code count} of some positions, without the declined ones. */

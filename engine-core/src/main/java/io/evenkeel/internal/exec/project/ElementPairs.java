@@ -69,6 +69,11 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPa
     /** Returns the form of the open batch's elements. */
     abstract RowForm elementForm();
 
+    /** Returns a column of the open batch, which is valid for the rows of the last pairs. */
+    Vector parentColumn(ColumnRows rows, int column) {
+        return rows.columns()[column];
+    }
+
     /** Fills a vector with a column of the elements of the last pairs. */
     abstract void load(int column, Vector into);
 }

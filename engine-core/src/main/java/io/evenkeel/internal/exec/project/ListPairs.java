@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Traversed;
 import io.evenkeel.internal.vector.Batch;
@@ -9,12 +10,23 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The elements of a list that a scan has read into child vectors. Confined to the task's thread. */
+/** The elements of a list that a scan has read into child vectors, or that a shuffle has encoded. Confined to the task's thread. */
 final class ListPairs extends ElementPairs {
     private final int list;
     private final int[] children = new int[Batch.MAX_ROWS];
     private Vector ids = new Vector();
     private @Nullable ColumnRows elements;
+
+    private final EncodedLists encoded = new EncodedLists();
+
+    /** Whether the lists of the open batch are encoded. */
+    private boolean decodes;
+
+    /** What last created the elements, and the form of their pairs with their positions. */
+    private @Nullable RecordLoops values;
+
+    private RowForm form = new RowForm.Unread();
+    private int positionColumn;
 
     /** @param list the column of the lists */
     ListPairs(int list) {
@@ -23,18 +35,37 @@ final class ListPairs extends ElementPairs {
 
     @Override
     public boolean mayOpen(ColumnRows rows) {
-        return rows.columns()[list].dictionary().listElements() instanceof ListElements;
+        Vector column = rows.columns()[list];
+        return EncodedLists.sourceOf(column) != null || column.dictionary().listElements() instanceof ListElements;
     }
 
     @Override
     public boolean open(ColumnRows rows, int[] positions, int count) {
         ids = rows.columns()[list];
-        elements = ids.dictionary().listElements() instanceof ListElements vectors ? vectors.rows() : null;
+        Vector source = EncodedLists.sourceOf(ids);
+        decodes = source != null;
+        if (source != null) {
+            elements = encoded.open(source, positions, count) ? encoded.rows() : null;
+        } else {
+            elements = ids.dictionary().listElements() instanceof ListElements vectors ? vectors.rows() : null;
+        }
         return elements != null;
     }
 
     @Override
     public int pair(int[] positions, int from, int to) {
+        if (!decodes) {
+            return pairAll(positions, from, to);
+        }
+        RowForm expected = elementForm();
+        int end = encoded.read(positions, from, to);
+        ids = encoded.lists();
+        elements = encoded.rows();
+        // The first null among the elements changes their form, for which the function has to be traced again.
+        return expected.equals(elementForm()) ? pairAll(positions, from, end) : from;
+    }
+
+    private int pairAll(int[] positions, int from, int to) {
         Dictionary lists = ids.dictionary();
         size = 0;
         for (int index = from; index < to; index++) {
@@ -60,11 +91,31 @@ final class ListPairs extends ElementPairs {
 
     @Override
     RowForm elementForm() {
-        return Objects.requireNonNull(elements).records().form();
+        RecordLoops current = Objects.requireNonNull(elements).records();
+        if (current != values) {
+            values = current;
+            positionColumn = current.form().columns().length();
+            form = RowForm.Struct.pair(current.form(), new RowForm.Column(positionColumn, int.class));
+        }
+        return form;
+    }
+
+    @Override
+    Vector parentColumn(ColumnRows rows, int column) {
+        return column == list ? ids : super.parentColumn(rows, column);
     }
 
     @Override
     void load(int column, Vector into) {
-        into.pick(Objects.requireNonNull(elements).columns()[column], children, 0, size);
+        if (column < positionColumn) {
+            into.pick(Objects.requireNonNull(elements).columns()[column], children, 0, size);
+            return;
+        }
+        long[] positions = into.open(size);
+        positions[0] = 0;
+        for (int pair = 1; pair < size; pair++) {
+            long isFirst = (parents[pair - 1] - parents[pair]) >> (Integer.SIZE - 1); // a mask, as parents ascend
+            positions[pair] = (positions[pair - 1] + 1) & ~isFirst;
+        }
     }
 }

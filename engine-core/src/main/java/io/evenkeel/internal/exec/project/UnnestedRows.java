@@ -114,7 +114,7 @@ public final class UnnestedRows {
             int number = column;
             pairs[column].defer(
                     column < width
-                            ? into -> into.pick(rows.columns()[number], elements.parents, 0, size)
+                            ? into -> into.pick(elements.parentColumn(rows, number), elements.parents, 0, size)
                             : into -> elements.load(number - width, into));
         }
         Vector[] columns = function.compute(pairs, size, function.resources.allRows, size);
