@@ -114,7 +114,7 @@ final class ListPairs extends ElementPairs {
         long[] positions = into.open(size);
         positions[0] = 0;
         for (int pair = 1; pair < size; pair++) {
-            long isFirst = (parents[pair - 1] - parents[pair]) >> (Integer.SIZE - 1); // a mask, as parents ascend
+            int isFirst = (parents[pair - 1] - parents[pair]) >> (Integer.SIZE - 1); // a mask, as parents ascend
             positions[pair] = (positions[pair - 1] + 1) & ~isFirst;
         }
     }
