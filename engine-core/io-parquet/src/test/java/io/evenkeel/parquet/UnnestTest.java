@@ -288,6 +288,7 @@ final class UnnestTest {
     }
 
     @Test
+    @SuppressWarnings("JdkObsolete") // a list without random access
     void shuffledListsOfOtherKindsAreUnnestedToo() throws Exception {
         List<Pair<Long, List<String>>> rows = pairs(order -> switch ((int) (order.id() % 500)) {
             case 100 -> null;

@@ -351,6 +351,7 @@ final class VectorizedFunctionTest {
     }
 
     @Test
+    @SuppressWarnings("UnnecessaryStringBuilder") // the builder is under test
     void charactersAndBooleansAreAppended() {
         assertVectorized(List.of(sale -> new StringBuilder()
                 .append(sale.code().charAt(2))
