@@ -1,5 +1,6 @@
 package io.evenkeel.internal.vector;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
@@ -301,7 +302,8 @@ public final class Dictionary {
     }
 
     /** Copies all encoded entries of another dictionary, and returns by how much their ids are larger here. */
-    int addAll(Dictionary other) {
+    @CanIgnoreReturnValue
+    public int addAll(Dictionary other) {
         int start = reserve(other.length());
         System.arraycopy(other.bytes, 0, bytes, start, other.length());
         int shift = size - 1;
@@ -577,7 +579,8 @@ public final class Dictionary {
                 : offsets[id + 1] <= asciiBytes || isAllAscii() || isAscii(id);
     }
 
-    private boolean isAllAscii() {
+    /** Returns whether all encoded entries are ASCII. */
+    public boolean isAllAscii() {
         if (hasOtherBytes || !Utf8Strings.isAscii(bytes, asciiBytes, length())) {
             hasOtherBytes = true;
             return false;

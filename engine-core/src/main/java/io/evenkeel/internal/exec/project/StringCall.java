@@ -104,6 +104,9 @@ final class StringCall implements ColumnFunction {
         Dictionary made =
                 returnsStrings ? Dictionary.flat(Concatenation.STRINGS, count, lastLength + lastLength / 8) : null;
         long[] ids = registers[strings].words(rows);
+        if (made != null && firstLetter != 0 && values.isFlat() && values.size() <= 2 * count && values.isAllAscii()) {
+            return changeCaseOfAll(values, ids, rows, made);
+        }
         long[] firsts = registers[first].words(rows);
         long[] seconds = registers[second].words(rows);
         long[] into = result.open(rows);
@@ -129,6 +132,16 @@ final class StringCall implements ColumnFunction {
             NotVectorizableException.unless(made == null || made.start(made.size()) <= MAX_BYTES);
         }
         lastLength = made == null ? 0 : made.start(made.size());
+        result.use(made);
+        return new Vector[] {result};
+    }
+
+    /** Changes all entries of a dictionary in one pass over its bytes. The ids stay the same. */
+    private Vector[] changeCaseOfAll(Dictionary values, long[] ids, int rows, Dictionary made) {
+        made.addAll(values);
+        lastLength = made.start(made.size());
+        changeCase(made.array(), 0, lastLength);
+        System.arraycopy(ids, 0, result.open(rows), 0, rows);
         result.use(made);
         return new Vector[] {result};
     }
