@@ -114,6 +114,47 @@ final class TextInColumnsTest {
     }
 
     @Test
+    void numberedAndAdjacentWordsStayInColumns() throws Exception {
+        check(true, line -> {
+            List<Word> words = new ArrayList<>();
+            int position = 0;
+            for (String word : line.split(" ")) {
+                words.add(new Word(position++, word));
+            }
+            return words;
+        });
+        check(true, line -> {
+            String[] all = line.split("\\s+");
+            List<Word> pairs = new ArrayList<>(all.length);
+            for (int i = 1; i < all.length; i++) {
+                pairs.add(new Word(i, all[i - 1].concat(all[i])));
+            }
+            return pairs;
+        });
+        check(true, line -> {
+            String[] all = line.split(" ", -1);
+            List<Word> triples = new ArrayList<>();
+            for (int i = 0; i + 3 <= all.length; i++) {
+                if (!all[i + 1].isEmpty()) {
+                    triples.add(new Word(all[i].length() + all.length, all[i + 2]));
+                }
+            }
+            return triples;
+        });
+        check(true, line -> {
+            String[] all = line.split(",");
+            if (all.length < 2) {
+                return List.of();
+            }
+            List<Word> rest = new ArrayList<>();
+            for (int i = 2; i < all.length - 1; i++) {
+                rest.add(new Word(all[0].length(), all[i + 1]));
+            }
+            return rest;
+        });
+    }
+
+    @Test
     void otherFunctionsAreCalled() throws Exception {
         check(
                 false,
@@ -127,9 +168,17 @@ final class TextInColumnsTest {
                         .toList());
         check(false, line -> {
             List<Word> words = new ArrayList<>();
-            int position = 0;
-            for (String word : line.split(" ")) {
-                words.add(new Word(position++, word));
+            String[] all = line.split(" ");
+            for (int i = 0; i < all.length; i++) {
+                words.add(new Word(i, i + 1 < all.length ? all[i + 1] : all[all.length - 1 - i]));
+            }
+            return words;
+        });
+        check(false, line -> {
+            List<Word> words = new ArrayList<>();
+            String[] all = line.split(" ");
+            for (int i = 0; i <= all.length; i++) {
+                words.add(new Word(i, ""));
             }
             return words;
         });

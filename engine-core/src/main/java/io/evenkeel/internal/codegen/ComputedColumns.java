@@ -42,7 +42,7 @@ public record ComputedColumns(
 
     /**
      * Returns the computation for rows with this many columns; empty if the function is impure or returns mutable
-     * values.
+     * values, except lists that it derives from those of a scan.
      */
     public static Optional<ComputedColumns> of(
             RecordLoops records, SerializableFunction<Object, Object> function, int columns) {
@@ -51,8 +51,15 @@ public record ComputedColumns(
         return Projection.computing(function, records.form(), used, passedOn).flatMap(given -> {
             List<Class<?>> types = new ArrayList<>();
             RowForm form = numbered(given, columns, types);
+            // Each row has its own list objects, as long as the function is not memoised. They must not hold its beans.
+            boolean mayReturnLists = records.form().hasScannedList(used)
+                    && given.beans().findAny().isEmpty()
+                    && records.form().beans().findAny().isEmpty();
             if (!types.stream()
-                    .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type))) {
+                    .allMatch(type -> type.isPrimitive()
+                            || type.isEnum()
+                            || ConstantClasses.isValue(type)
+                            || (type == List.class && mayReturnLists))) {
                 return Optional.empty();
             }
             addUnboxed(records.form(), used);

@@ -127,6 +127,13 @@ public sealed interface RowForm extends InputShape {
         return parts().stream().anyMatch(part -> part.createsObjects(read));
     }
 
+    /** Returns whether one of some columns holds {@linkplain #elementType scanned lists}. */
+    default boolean hasScannedList(BitSet read) {
+        return this instanceof Column column
+                ? read.get(column.number()) && column.elementType() != null
+                : parts().stream().anyMatch(part -> part.hasScannedList(read));
+    }
+
     /** Returns the type of each column by its number; null for those that are not used. */
     default Class<?>[] types() {
         Class<?>[] all = new Class<?>[columns().length()];
@@ -155,8 +162,17 @@ public sealed interface RowForm extends InputShape {
     /** Returns the same form with {@code by} added to all column numbers. */
     RowForm moved(int by);
 
-    /** The value in a column. A number is boxed where an object is expected. */
-    record Column(int number, Class<?> type) implements RowForm {
+    /**
+     * The value in a column. A number is boxed where an object is expected.
+     *
+     * @param elementType see {@link InputShape#elementType}
+     */
+    record Column(int number, Class<?> type, @Nullable Class<?> elementType) implements RowForm {
+
+        /** Returns the form of values that are no scanned lists. */
+        public Column(int number, Class<?> type) {
+            this(number, type, null);
+        }
 
         @Override
         public Class<?> valueType() {
@@ -170,7 +186,7 @@ public sealed interface RowForm extends InputShape {
 
         @Override
         public Column moved(int by) {
-            return new Column(number + by, type);
+            return new Column(number + by, type, elementType);
         }
     }
 

@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * so each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
  */
 final class ComparatorCalls {
-    private static final Value NATURAL = new Value.Instance(Natural.class, false);
+    static final Value NATURAL = new Value.Instance(Natural.class, false);
 
     private ComparatorCalls() {}
 

@@ -57,6 +57,12 @@ final class ExecutionPath {
     final Findings findings;
     private final ComparisonCalls comparisons = new ComparisonCalls(this);
 
+    private final StreamFolds streams = new StreamFolds(this);
+    final LoopFolds loops = new LoopFolds(this);
+
+    /** The start of the loop if the path is that of its body; otherwise null. */
+    private @Nullable AbstractInsnNode loopHeader;
+
     /** Null unless the path is traced. */
     final @Nullable ExpressionBuilder expressions;
 
@@ -120,6 +126,10 @@ final class ExecutionPath {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Value known = comparisons.call(method, arguments);
+        if (known == null && tracksObjects() && ClassFiles.isJdk(method.getDeclaringClass())) {
+            known = loops.call(method, arguments);
+            known = known != null ? known : streams.call(method, arguments);
+        }
         return expressions != null && (known == null || known instanceof Computed)
                 ? expressions.call(method, arguments)
                 : known;
@@ -248,12 +258,25 @@ final class ExecutionPath {
                 ? caseOf(next, frame.getStack(frame.getStackSize() - 1))
                 : next instanceof JumpInsnNode jump ? jump.label : null;
         if (target != null) {
-            endIf(code.indexOf(target) < code.indexOf(next) && (traversal == null || !traversal.isInLoop()));
-            return isSwitch || isTaken(opcode, frame) ? target : next.getNext();
+            AbstractInsnNode allowed = jump(code, next, target);
+            return isSwitch || isTaken(opcode, frame) ? allowed : next.getNext();
         }
         return (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) || opcode == Opcodes.ATHROW
                 ? null
                 : next.getNext();
+    }
+
+    /** Returns the target of a jump, or ends the path if it would repeat code. */
+    AbstractInsnNode jump(InsnList code, AbstractInsnNode from, AbstractInsnNode target) {
+        endIf(code.indexOf(target) < code.indexOf(from)
+                && !target.equals(loopHeader)
+                && (traversal == null || !traversal.isInLoop()));
+        return target;
+    }
+
+    /** Declares that the path is that of a loop's body, which ends with a jump to an earlier instruction. */
+    void allowJumpTo(AbstractInsnNode header) {
+        loopHeader = header;
     }
 
     private static void endIf(boolean condition) {

@@ -62,6 +62,11 @@ final class ExpressionBuilder {
     /** What was appended to each {@code StringBuilder}. Any other change to one ends the path. */
     private final IdentityHashMap<Value, List<Value>> builders = new IdentityHashMap<>();
 
+    /** The array of each length of a split. */
+    private final IdentityHashMap<Value, Value> splits = new IdentityHashMap<>();
+
+    private int folds;
+
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
         this.lookups = new ConstantLookups(path, this);
@@ -80,6 +85,16 @@ final class ExpressionBuilder {
         roots.remove(expression);
     }
 
+    /** Adds an expression that has no operands of its own to check. */
+    void addRoot(Expression expression) {
+        roots.add(expression);
+    }
+
+    /** Returns the number of earlier calls. */
+    int nextFold() {
+        return folds++;
+    }
+
     /** Declares that the expressions so far are known not to fail. */
     void clearRoots() {
         roots.clear();
@@ -94,13 +109,13 @@ final class ExpressionBuilder {
     @Nullable
     Value unary(AbstractInsnNode next, Value value) {
         if (next.getOpcode() == Opcodes.ARRAYLENGTH && value instanceof Expression split) {
-            Value bound = path.traversal == null ? null : path.traversal.loopBound(next, split);
-            return bound != null ? bound : ofSplit(Expression.SPLIT_COUNT, int.class, split, List.of());
+            Value length = ofSplit(Expression.SPLIT_COUNT, int.class, split, List.of());
+            if (length != null) {
+                splits.put(length, split);
+            }
+            return length;
         } else if (next instanceof IincInsnNode increment) {
-            Value advanced = path.traversal == null ? null : path.traversal.advance(value, increment.incr);
-            return advanced != null
-                    ? advanced
-                    : operator("+", int.class, value, new Value.Constant(increment.incr, int.class));
+            return operator("+", int.class, value, new Value.Constant(increment.incr, int.class));
         }
         return next.getOpcode() >= Opcodes.INEG && next.getOpcode() <= Opcodes.DNEG
                 ? operator("-", Primitives.onStack(value.type()), value)
@@ -239,6 +254,12 @@ final class ExpressionBuilder {
         swapped.set(0, string);
         swapped.set(1, new Captured(pattern.pattern()));
         return split(swapped);
+    }
+
+    /** Returns the array if a value is the length of a split; otherwise null. */
+    @Nullable
+    Value splitOf(Value length) {
+        return splits.get(length);
     }
 
     /** Returns an operation on the array of a split. */

@@ -254,6 +254,13 @@ final class Findings {
         return shape != null && shape.isBean(value.type());
     }
 
+    /** Returns the {@linkplain InputShape#elementType class of its elements} if a value is a scanned list; otherwise null. */
+    @Nullable
+    Class<?> elementType(Value value) {
+        InputShape shape = value instanceof Input input ? shapeOf(input) : null;
+        return shape == null ? null : shape.elementType();
+    }
+
     @Nullable
     InputShape shapeOf(Input input) {
         InputShape shape = rows;

@@ -35,6 +35,14 @@ public interface InputShape extends ClassScopedCache.Key {
         return -1;
     }
 
+    /**
+     * Returns the class of the elements if the values are unmodifiable lists that a scan has created, so that reading them is pure;
+     * otherwise null.
+     */
+    default @Nullable Class<?> elementType() {
+        return null;
+    }
+
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);

@@ -250,7 +250,7 @@ public final class LambdaAnalyzer {
         }
     }
 
-    private static Analysis failed(Throwable cause) {
+    static Analysis failed(Throwable cause) {
         return Analysis.opaque("could not be analysed (" + cause.getMessage() + ")");
     }
 }

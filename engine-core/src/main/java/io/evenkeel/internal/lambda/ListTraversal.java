@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
@@ -34,14 +33,14 @@ import org.objectweb.asm.tree.analysis.Frame;
  * all variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
  * Only {@link LoopCounters} are exempt.
  */
-@SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and the numbers of a loop
+@SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and arrays
 final class ListTraversal {
     /** The input is a pair of the function's argument and an element. */
     static final Input ARGUMENT = Input.ROW.part(PartsRead.KEY, Object.class);
 
     private static final Input ELEMENT = Input.ROW.part(PartsRead.VALUE, Object.class);
 
-    /** For a list in the argument, that element is a pair too. */
+    /** If there is a list or an array, that element is paired with its position. */
     private static final Input LISTED = ELEMENT.part(PartsRead.KEY, Object.class);
 
     private static final Input POSITION = ELEMENT.part(PartsRead.VALUE, int.class);
@@ -54,15 +53,8 @@ final class ListTraversal {
     private static final Value SPLIT_LIST = new Container(List.class, Special.NULL, null);
     private static final Value TO_LIST = new Value.Callbacks(Collector.class, List.of());
 
-    /** Stand for the length of the array and its index before and after an iteration. Any other code sees unknown numbers. */
-    private static final Value LENGTH = new Value.Computed(int.class);
-
-    private static final Value INDEX = new Value.Computed(int.class);
-    private static final Value NEXT_INDEX = new Value.Computed(int.class);
-
-    /** The start of a for-each loop over an array, after the instruction for its length. */
-    private static final List<Integer> ARRAY_LOOP =
-            List.of(Opcodes.ISTORE, Opcodes.ICONST_0, Opcodes.ISTORE, Opcodes.ILOAD, Opcodes.ILOAD, Opcodes.IF_ICMPGE);
+    /** An iteration may read this many parts of a string after its first. */
+    private static final int MAX_SPAN = 64;
 
     private enum State {
         UNUSED,
@@ -90,15 +82,18 @@ final class ListTraversal {
     /** The list of the row, or the latest stream of it. */
     private Value source = Special.UNSET;
 
-    /** The array that is traversed, and the variable with its index in a loop. */
+    /** The array that is traversed. */
     private Value split = Special.NULL;
-
-    private int index = -1;
 
     private LoopCounters counters = new LoopCounters();
 
-    /** The size of the list if a loop or a stream goes through its positions; otherwise null. */
-    private @Nullable Value size;
+    /** What the index is compared with if a loop or a stream goes through positions; otherwise null. */
+    private @Nullable Value bound;
+
+    /** The other operand of that test before the first iteration, and by how many the iterations are fewer than the elements. */
+    private int firstIndex;
+
+    private int span;
 
     /** The element as far as it has got, and what was added to the results; null for none. */
     private @Nullable Value element;
@@ -125,7 +120,11 @@ final class ListTraversal {
             return null; // slower than one call if it is repeated for each result
         }
         Value result = resultForElement(returned);
-        return result != null && list == Traversed.Split.STRING ? split : result;
+        return result == null || list != Traversed.Split.STRING
+                ? result
+                : split == Special.NULL
+                        ? split
+                        : new Value.Struct(Pair.class, List.of(split, new Value.Constant(span, int.class)));
     }
 
     private static boolean readsString(Value value) {
@@ -184,42 +183,70 @@ final class ListTraversal {
 
     /** Sees each instruction before it is executed. */
     void visit(AbstractInsnNode next, Frame<Value> current) {
-        if (state == State.UNUSED && next.getOpcode() == Opcodes.IF_ICMPGE && current.getStackSize() == 2) {
+        boolean isBoundTest = (next.getOpcode() == Opcodes.IF_ICMPGE || next.getOpcode() == Opcodes.IF_ICMPGT)
+                && current.getStackSize() == 2;
+        if (state == State.UNUSED && isBoundTest) {
             chooseIndex(next, current);
         }
-        boolean isTest = index >= 0
-                ? next.getOpcode() == Opcodes.IF_ICMPGE
+        boolean isTest = bound != null
+                ? isBoundTest
                 : next instanceof MethodInsnNode call
                         && call.name.equals("hasNext")
-                        && call.owner.equals("java/util/Iterator");
+                        && call.owner.equals("java/util/Iterator")
+                        && current.getStackSize() == 1;
         if (isTest && state == State.BEFORE_LOOP) {
-            if (list instanceof Traversed.ListPart) {
-                counters = new LoopCounters(next, current, RESULTS);
-            } else if (index >= 0) {
-                current.setLocal(index, INDEX);
-            }
+            counters = new LoopCounters(next, current, RESULTS);
             header = next;
             frame = current;
             before = new Frame<>(current);
         }
         Frame<Value> first = before;
-        isAtHeader = next == header
+        isAtHeader = isTest
+                && next == header
                 && current == frame
                 && first != null
-                && current.getStackSize() == (index < 0 ? 1 : 2)
-                && (size == null || current.getStack(0) == current.getLocal(index))
-                && (state != State.IN_LOOP || counters.haveAdvanced(current, resultCount))
+                && (state != State.IN_LOOP || hasAdvanced(current))
                 && IntStream.range(0, first.getLocals())
-                        .allMatch(i -> counters.has(i) || isUnchanged(first.getLocal(i), current.getLocal(i)));
+                        .allMatch(i -> counters.has(i)
+                                || first.getLocal(i) == Special.UNSET
+                                || first.getLocal(i).equals(current.getLocal(i)));
+        if (isAtHeader && bound != null) {
+            skip(current.getStack(0));
+            skip(current.getStack(1));
+        }
     }
 
-    /** Starts a loop if a test is {@code i < list.size()} for a counter from 0. */
+    /** Returns whether an iteration has added 1 to the counters, and to the index that the loop tests. */
+    private boolean hasAdvanced(Frame<Value> current) {
+        return counters.haveAdvanced(current, resultCount)
+                && (bound == null || Offset.of(current.getStack(0)).equals(new Offset(POSITION, firstIndex + 1)));
+    }
+
+    /** Declares that a sum which cannot fail need not be computed, unless it is used again. */
+    private void skip(Value sum) {
+        if (sum instanceof Value.Expression expression) {
+            Objects.requireNonNull(path.expressions).removeRoot(expression);
+        }
+    }
+
+    /** Starts a loop if a test compares a counter with the number of elements, as in {@code i + 1 < words.length}. */
     private void chooseIndex(AbstractInsnNode test, Frame<Value> current) {
-        index = isSize(current.getStack(1))
-                ? new LoopCounters(test, current, RESULTS).indexWith(current.getStack(0))
-                : -1;
-        if (index >= 0) {
-            traversePositions(current.getStack(1));
+        Offset index = Offset.of(current.getStack(0));
+        Offset limit = Offset.of(current.getStack(1));
+        if (!(index.base() instanceof Value.Constant start) || !Offset.isSmall(start)) {
+            return;
+        }
+        int first = start.number().intValue() + index.distance();
+        int missing = first - limit.distance() - (test.getOpcode() == Opcodes.IF_ICMPGT ? 1 : 0);
+        Value array = Objects.requireNonNull(path.expressions).splitOf(limit.base());
+        if (new LoopCounters(test, current, RESULTS).startsAt(start)
+                && (array == null
+                        ? missing == 0 && isSize(limit.base())
+                        : missing >= 0 && missing <= MAX_SPAN && chooseSplit(array))) {
+            traversePositions(limit.base());
+            bound = current.getStack(1);
+            firstIndex = first;
+            span = missing;
             state = State.BEFORE_LOOP;
         }
     }
@@ -230,38 +257,14 @@ final class ListTraversal {
                 && isList(call.operands().get(0));
     }
 
-    private void traversePositions(Value bound) {
-        size = bound;
-        source = ((Value.Expression) bound).operands().get(0);
-    }
-
-    private boolean isUnchanged(Value first, Value current) {
-        if (first == INDEX && state == State.IN_LOOP) {
-            return current == NEXT_INDEX;
-        }
-        return first == Special.UNSET || first.equals(current);
-    }
-
-    /** Returns the length of an array if an instruction asks for it to start a for-each loop; otherwise null. */
-    @Nullable
-    Value loopBound(AbstractInsnNode length, Value array) {
-        List<AbstractInsnNode> code = Stream.iterate(length.getNext(), Objects::nonNull, AbstractInsnNode::getNext)
-                .filter(next -> next.getOpcode() >= 0)
-                .limit(ARRAY_LOOP.size())
-                .toList();
-        if (!code.stream().map(AbstractInsnNode::getOpcode).toList().equals(ARRAY_LOOP)
-                || ((VarInsnNode) code.get(2)).var != ((VarInsnNode) code.get(3)).var
-                || !chooseSplit(array)) {
-            return null;
-        }
-        index = ((VarInsnNode) code.get(2)).var;
-        state = State.BEFORE_LOOP;
-        return LENGTH;
+    private void traversePositions(Value size) {
+        bound = size;
+        source = ((Value.Expression) size).operands().get(0);
     }
 
     /** Returns whether a jump with this operand is the test of that loop. */
     boolean isAtLoopBound(Value operand) {
-        return (operand == LENGTH || operand.equals(size)) && isAtLoopTest();
+        return operand.equals(bound) && isAtLoopTest();
     }
 
     private boolean isAtLoopTest() {
@@ -276,15 +279,35 @@ final class ListTraversal {
             state = State.DONE;
         } else {
             counters.enter(Objects.requireNonNull(frame), POSITION);
-            state = size == null ? State.BEFORE_NEXT : State.IN_LOOP;
+            state = bound == null ? State.BEFORE_NEXT : State.IN_LOOP;
         }
         return element != null;
     }
 
-    /** Returns the element if the loop loads it from its array; otherwise null. */
+    /** Returns what an iteration loads from its array or list, unless the index is a constant; otherwise null. */
     @Nullable
-    Value elementAt(Value array, Value position) {
-        return array == split && position == INDEX ? next() : null;
+    Value elementAt(Value elements, Value index) {
+        if (bound == null
+                || state == State.DONE
+                || index instanceof Value.Constant
+                || (elements != split && !isList(elements))) {
+            return null;
+        }
+        Offset offset = Offset.of(index);
+        if (!offset.base().equals(POSITION) || offset.distance() < 0 || offset.distance() > span) {
+            // Splitting the string again for each part would take quadratic time.
+            return path.findings.unknown("reads another element", List.of(), Object.class);
+        }
+        skip(index);
+        Value first = path.findings.typed(LISTED);
+        return offset.distance() == 0
+                ? first
+                : Objects.requireNonNull(path.expressions)
+                        .operator(
+                                Value.Expression.LATER_PART,
+                                String.class,
+                                first,
+                                new Value.Constant(offset.distance(), int.class));
     }
 
     private @Nullable Value next() {
@@ -293,12 +316,6 @@ final class ListTraversal {
         }
         state = State.IN_LOOP;
         return element;
-    }
-
-    /** Returns the result of an increment if it moves the loop to its next element; otherwise null. */
-    @Nullable
-    Value advance(Value position, int step) {
-        return position == INDEX && step == 1 ? NEXT_INDEX : null;
     }
 
     /** Makes the first array of a split the one that is traversed, and returns whether this is it. */
@@ -317,8 +334,9 @@ final class ListTraversal {
     @Nullable
     Value construct(Class<?> type, List<Value> arguments) {
         boolean isEmpty = arguments.stream()
-                .allMatch(capacity ->
-                        capacity instanceof Value.Expression size && size.name().equals(Value.Expression.SIZE));
+                .allMatch(capacity -> capacity instanceof Value.Expression size
+                        && (size.name().equals(Value.Expression.SIZE)
+                                || size.name().equals(Value.Expression.SPLIT_COUNT)));
         if (type != ArrayList.class || !isEmpty || hasResults || state != State.UNUSED) {
             return null;
         }
@@ -350,8 +368,8 @@ final class ListTraversal {
         } else if (state == State.UNUSED && name.equals("splitAsStream")) {
             Value array = Objects.requireNonNull(path.expressions).splitByPattern(arguments);
             return array != null && chooseSplit(array) ? streamOf(SPLIT_LIST) : null;
-        } else if (size != null && state != State.DONE && name.equals("get") && isList(receiver)) {
-            return last.equals(POSITION) ? path.findings.typed(LISTED) : null;
+        } else if (name.equals("get") && isList(receiver)) {
+            return elementAt(receiver, last);
         } else if (state == State.IN_LOOP && name.equals("size") && receiver.equals(RESULTS)) {
             return counters.resultCount(POSITION, resultCount);
         } else if (receiver.equals(ITERATOR)) {
@@ -390,8 +408,8 @@ final class ListTraversal {
         };
     }
 
-    private Value streamOfPositions(Value bound) {
-        traversePositions(bound);
+    private Value streamOfPositions(Value size) {
+        traversePositions(size);
         element = first(source) == null ? null : POSITION;
         return newStream();
     }
@@ -480,8 +498,8 @@ final class ListTraversal {
     /** Returns the element, or null if the list is empty. */
     private @Nullable Value first(Value ofRow) {
         boolean isEmpty = list instanceof Traversed.Split
-                ? list == Traversed.Split.STRING || path.findings.isNullable(ELEMENT)
+                ? list == Traversed.Split.STRING || path.findings.isNullable(LISTED)
                 : Objects.requireNonNull(path.expressions).isEmpty(ofRow);
-        return isEmpty ? null : path.findings.typed(list instanceof Traversed.ListPart ? LISTED : ELEMENT);
+        return isEmpty ? null : path.findings.typed(LISTED);
     }
 }

@@ -66,14 +66,10 @@ final class LoopCounters {
         return body;
     }
 
-    /** Returns the variable that is a counter from 0 and has this very value; -1 if there is none. */
+    /** Returns whether a counter has this very value. */
     @SuppressWarnings("ReferenceEquality") // loading a variable copies the reference
-    int indexWith(Value loaded) {
-        return starts.entrySet().stream()
-                .filter(start -> start.getValue() == loaded && isZero(loaded))
-                .mapToInt(Map.Entry::getKey)
-                .findFirst()
-                .orElse(-1);
+    boolean startsAt(Value loaded) {
+        return starts.values().stream().anyMatch(start -> start == loaded);
     }
 
     static boolean isZero(Value value) {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Instance;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
@@ -114,10 +116,10 @@ final class MethodInterpreter extends Interpreter<Value> {
             if (findings.path == null) {
                 mergePaths(code);
             } else {
-                follow(findings.path, code);
+                follow(code, code.instructions.getFirst(), newFrame(code), next -> false);
             }
         } catch (AnalyzerException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+            throw unchecked(e);
         }
         return returned.values().stream().reduce(values::merge).orElse(new Computed(returnType));
     }
@@ -146,18 +148,39 @@ final class MethodInterpreter extends Interpreter<Value> {
                 || next.getType() == AbstractInsnNode.LOOKUPSWITCH_INSN;
     }
 
-    private void follow(ExecutionPath path, MethodNode code) throws AnalyzerException {
+    /** Returns the frame at the start of the method. */
+    Frame<Value> newFrame(MethodNode code) {
         Frame<Value> frame = new ConstructingFrame(code.maxLocals, code.maxStack);
         for (int local = 0; local < code.maxLocals; local++) {
             frame.setLocal(local, parameters.getOrDefault(local, Special.UNSET));
         }
-        for (AbstractInsnNode next = code.instructions.getFirst(); next != null; ) {
+        return frame;
+    }
+
+    /** Follows the path from an instruction up to the first that meets a condition, and returns it; null if the method ends before. */
+    @CanIgnoreReturnValue
+    @Nullable
+    AbstractInsnNode follow(
+            MethodNode code, AbstractInsnNode start, Frame<Value> frame, Predicate<AbstractInsnNode> isEnd) {
+        ExecutionPath path = Objects.requireNonNull(findings.path);
+        AbstractInsnNode next = start;
+        while (next != null && !isEnd.test(next)) {
             AbstractInsnNode current = next;
-            next = path.successor(code.instructions, current, frame);
-            if (current.getOpcode() >= 0) {
-                frame.execute(current, this);
+            AbstractInsnNode afterLoop = path.loops.skip(owner, code, current, frame);
+            next = afterLoop != null ? afterLoop : path.successor(code.instructions, current, frame);
+            try {
+                if (afterLoop == null && current.getOpcode() >= 0) {
+                    frame.execute(current, this);
+                }
+            } catch (AnalyzerException e) {
+                throw unchecked(e);
             }
         }
+        return next;
+    }
+
+    private static RuntimeException unchecked(AnalyzerException e) {
+        return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     }
 
     /** A frame that charges the budget, and replaces every copy of a new object once its constructor has run. */

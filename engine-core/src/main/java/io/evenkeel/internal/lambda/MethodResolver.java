@@ -38,14 +38,14 @@ final class MethodResolver {
         return method.getName() + Type.getMethodDescriptor(method);
     }
 
-    /** Returns the abstract method that a functional interface declares itself. */
+    /** Returns the abstract method that a functional interface declares, or else inherits from the first that it extends. */
     static Method functionalMethod(Class<?> type) {
         return declared(type).entrySet().stream()
                 .filter(entry -> Modifier.isAbstract(entry.getValue().getModifiers())
                         && !declared(Object.class).containsKey(entry.getKey()))
                 .findFirst()
-                .orElseThrow()
-                .getValue();
+                .map(Map.Entry::getValue)
+                .orElseGet(() -> functionalMethod(type.getInterfaces()[0]));
     }
 
     /** Returns the method that a symbolic reference names; it may be abstract. */

@@ -73,10 +73,15 @@ final class OptionalCalls {
         String name = ExpressionBuilder.nameOf(method);
         if (first instanceof OptionalOf known) {
             boolean isPresent = known.value() != Value.Special.NULL;
-            return switch (name) {
+            // The receiver may also be an OptionalInt or its like.
+            return switch (name.replaceFirst("^Optional(Int|Long|Double)", "Optional")) {
                 case "Optional.isPresent" -> ComparisonCalls.truth(isPresent);
                 case "Optional.isEmpty" -> ComparisonCalls.truth(!isPresent);
-                case "Optional.get", "Optional.orElseThrow" -> isPresent ? known.value() : null;
+                case "Optional.get",
+                        "Optional.getAsInt",
+                        "Optional.getAsLong",
+                        "Optional.getAsDouble",
+                        "Optional.orElseThrow" -> isPresent ? known.value() : null;
                 case "Optional.orElse" -> isPresent ? known.value() : arguments.get(1);
                 default ->
                     arguments.size() == 2 && arguments.get(1) instanceof Value.Closure function

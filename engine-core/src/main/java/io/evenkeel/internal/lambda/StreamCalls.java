@@ -5,6 +5,8 @@ import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.lambda.Value.Computed;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -15,9 +17,9 @@ import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves streams and loops pure if their source is the function's own: a local array or list, a constant list, a string
- * or a range. These are sequential and ordered, and implemented by the JDK, so they are as pure as the functions that
- * they call. Elements are not followed, but count as read at the source. A list in the input is no such source, since
+ * Proves streams and loops pure if their source is the function's own: a local array or list, a constant or scanned list,
+ * a string or a range. These are sequential and ordered, and implemented by the JDK, so they are as pure as the functions that
+ * they call. Elements are not followed, but count as read at the source. Any other list in the input is no such source, since
  * its class is unknown. Confined to one thread.
  */
 final class StreamCalls {
@@ -40,6 +42,8 @@ final class StreamCalls {
 
     private static final Set<Class<?>> OPTIONAL_NUMBERS =
             Set.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
+
+    private static final Set<String> OF_OPTIONAL_NUMBERS = Set.of("orElse", "isPresent", "isEmpty");
 
     private final Calls calls;
 
@@ -87,15 +91,24 @@ final class StreamCalls {
         Value receiver = arguments.get(0);
         String name = method.getName();
         if (isStream(receiver)) {
-            return ofStream(method, receiver, arguments.get(arguments.size() - 1));
+            return ofStream(method, arguments);
         } else if (receiver.equals(ITERATOR)) {
             return name.equals("hasNext") || name.equals("next") ? resultOf(method) : null;
         } else if (OPTIONAL_NUMBERS.contains(owner)) {
-            return name.equals("orElse") || name.startsWith("getAs") ? resultOf(method) : null;
+            return OF_OPTIONAL_NUMBERS.contains(name) || name.startsWith("getAs") ? resultOf(method) : null;
         } else if (owner == String.class || owner == Pattern.class) {
             return BaseStream.class.isAssignableFrom(method.getReturnType()) && JdkCalls.areInert(arguments)
                     ? VALUES
                     : null;
+        }
+        Class<?> elements = calls.findings.elementType(receiver);
+        if (elements != null) {
+            return switch (name) {
+                case "stream" -> streamOf(new Computed(elements));
+                case "iterator" -> ITERATOR;
+                case "size", "isEmpty", "get" -> resultOf(method);
+                default -> null;
+            };
         }
         // A constant set is left out, because it iterates in another order in each JVM.
         if (!List.class.isAssignableFrom(owner)
@@ -105,7 +118,9 @@ final class StreamCalls {
         return name.equals("stream") ? streamOf(receiver) : name.equals("iterator") ? ITERATOR : null;
     }
 
-    private @Nullable Value ofStream(Method method, Value stream, Value argument) {
+    private @Nullable Value ofStream(Method method, List<Value> arguments) {
+        Value stream = arguments.get(0);
+        Value argument = arguments.get(arguments.size() - 1);
         boolean mayCompare = stream.equals(VALUES) && method.getParameterCount() == 0;
         return switch (method.getName()) {
             case "limit", "skip", "boxed" -> stream;
@@ -123,7 +138,15 @@ final class StreamCalls {
                 yield isStream(inner) ? inner : null;
             }
             case "distinct", "sorted" -> mayCompare ? stream : null;
-            case "sum", "average", "min", "max" -> mayCompare ? resultOf(method) : null;
+            case "sum", "average" -> mayCompare ? resultOf(method) : null;
+            case "min", "max" -> {
+                if (method.getParameterCount() == 0 || argument.equals(ComparatorCalls.NATURAL)) {
+                    yield stream.equals(VALUES) ? resultOf(method) : null;
+                }
+                apply(method, argument);
+                yield resultOf(method);
+            }
+            case "reduce" -> method.getParameterCount() <= 2 ? reduce(method, arguments) : null;
             case "count", "findFirst" -> resultOf(method);
             case "toList" -> JdkCalls.IMMUTABLE_COLLECTION;
             case "collect" ->
@@ -134,11 +157,20 @@ final class StreamCalls {
         };
     }
 
-    /** Interprets the function argument of a method for any element. */
+    /** With an identity, the result is that or one of the function. */
+    private Value reduce(Method method, List<Value> arguments) {
+        Class<?> type = apply(method, arguments.get(arguments.size() - 1)).type();
+        boolean isKnown = arguments.size() == 3 && arguments.get(1).type() == type && JdkCalls.isImmutable(type);
+        return isKnown ? new Computed(type) : resultOf(method);
+    }
+
+    /** Interprets the last argument of a method, which is a function, for any elements. */
     @CanIgnoreReturnValue
     private Value apply(Method method, Value function) {
-        Method called = MethodResolver.functionalMethod(method.getParameterTypes()[0]);
-        Value result = calls.virtual(called, List.of(function, new Computed(called.getParameterTypes()[0])));
+        Method called = MethodResolver.functionalMethod(method.getParameterTypes()[method.getParameterCount() - 1]);
+        List<Value> arguments = new ArrayList<>(List.of(function));
+        Arrays.stream(called.getParameterTypes()).map(Computed::new).forEach(arguments::add);
+        Value result = calls.virtual(called, arguments);
         calls.findings.consume(result);
         return result;
     }

@@ -10,9 +10,16 @@ public sealed interface Traversed {
 
     /** The array of {@link String#split}, which takes two traces. */
     enum Split implements Traversed {
-        /** It reads no element. Its result is instead the {@linkplain Value.Expression#SPLIT split}, or null if the path has none. */
+        /**
+         * It reads no element. Its result is instead a pair of the {@linkplain Value.Expression#SPLIT split} and the span, or null
+         * if the path has no split. The span is the number of parts at the end that start no iteration, as 1 in a loop over
+         * adjacent words.
+         */
         STRING,
-        /** The element is null if the array is empty. What precedes the split is left to the other trace, unless the result needs it. */
+        /**
+         * The element is paired with its position, and is null if there is no iteration. What precedes the split is left to the
+         * other trace, unless the result needs it.
+         */
         ELEMENTS
     }
 

@@ -408,6 +408,9 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
          */
         public static final String SPLIT_PART = "splitPart";
 
+        /** An element of the split that is {@linkplain Traversed.Split traversed}. It takes the current one and the distance. */
+        public static final String LATER_PART = "laterPart";
+
         /**
          * A group of a match. It takes the string, a constant pattern, its {@link MatchMode}, and the number or name of
          * the group.
@@ -422,6 +425,12 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         /** The ordinal of an enum constant. */
         public static final String ORDINAL = "ordinal";
+
+        /** A result of a {@link Fold}. It takes a {@link Folded}. */
+        public static final String FOLD = "fold";
+
+        /** Takes the same operand, and is 0 if that result is null. */
+        public static final String FOLD_PRESENCE = "foldPresence";
 
         /** Joins any number of strings. */
         public static final String CONCAT = "concat";
@@ -460,6 +469,14 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public @Nullable InputShape part(String accessor) {
             return null;
+        }
+    }
+
+    /** Names a variable of a fold, as the operand of an expression. */
+    record Folded(Fold fold, int variable) implements Value {
+        @Override
+        public Class<?> type() {
+            return Fold.class;
         }
     }
 

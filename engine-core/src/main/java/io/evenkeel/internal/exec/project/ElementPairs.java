@@ -6,10 +6,11 @@ import io.evenkeel.internal.lambda.Traversed;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +34,21 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPa
     public static ElementPairs of(ColumnRows rows, SerializableFunction<?, ?> function, @Nullable BitSet columns) {
         Class<?>[] types = rows.records().form().types();
         BitSet read = Objects.requireNonNullElseGet(columns, rows.records().form()::columns);
-        OptionalInt list =
-                read.stream().filter(column -> types[column] == List.class).findFirst();
+        Optional<RowForm.Column> list = listsOf(rows.records().form())
+                .filter(column -> read.get(column.number()))
+                .min(Comparator.comparingInt(RowForm.Column::number));
         if (list.isPresent()) {
-            return new ListPairs(list.getAsInt());
+            return new ListPairs(list.get());
         }
         return read.stream().anyMatch(column -> types[column] == String.class)
                 ? new SplitPairs(rows, function)
                 : new IndexPairs();
+    }
+
+    private static Stream<RowForm.Column> listsOf(RowForm form) {
+        return form instanceof RowForm.Column column && column.type() == List.class
+                ? Stream.of(column)
+                : form.parts().stream().flatMap(ElementPairs::listsOf);
     }
 
     /** Returns what to try if the function cannot be evaluated on these pairs. It is open for any batch. */
@@ -76,4 +84,14 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPa
 
     /** Fills a vector with a column of the elements of the last pairs. */
     abstract void load(int column, Vector into);
+
+    /** Fills a vector with the position of each of the last pairs among those of its row. */
+    final void loadPositions(Vector into) {
+        long[] positions = into.open(size);
+        positions[0] = 0;
+        for (int pair = 1; pair < size; pair++) {
+            int isFirst = (parents[pair - 1] - parents[pair]) >> (Integer.SIZE - 1); // a mask, as parents ascend
+            positions[pair] = (positions[pair - 1] + 1) & ~isFirst;
+        }
+    }
 }

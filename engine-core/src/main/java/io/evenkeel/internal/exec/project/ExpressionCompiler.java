@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class ExpressionCompiler {
     final VectorProgram program = new VectorProgram();
     final FunctionResources resources;
+    final RowForm rows;
 
-    private final RowForm rows;
     private final Map<Value, RowForm> compiled = new HashMap<>();
     private final Set<Expression> memoized = new HashSet<>();
 
@@ -94,6 +94,13 @@ final class ExpressionCompiler {
         if (form == null && expression.name().equals(Expression.SIZE)) {
             form = sizes(lists(find((Value.Input) expression.operands().get(0))));
         }
+        if (form == null
+                && !expression.operands().isEmpty()
+                && expression.operands().get(0) instanceof Value.Folded result) {
+            compiled.putAll(FoldKernel.compile(this, result.fold()));
+            form = compiled.get(expression);
+        }
+        form = form != null ? form : SplitPairs.compile(this, expression);
         form = form != null ? form : NumberKernels.compile(this, expression);
         form = form != null ? form : new DecimalKernels(this).compile(expression);
         form = form != null ? form : new TimeKernels(this).compile(expression);

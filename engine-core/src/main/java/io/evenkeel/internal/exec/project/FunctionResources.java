@@ -3,11 +3,11 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
-import io.evenkeel.internal.vector.Positions;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** What the programs of one {@link VectorizedFunction} share, and the limit of their memory. Confined to the task's thread. */
 final class FunctionResources {
@@ -17,6 +17,9 @@ final class FunctionResources {
     /** The table and the results of a memo count as this many registers, unless it covers a large lookup table. */
     private static final int MEMO_REGISTERS = 24;
 
+    /** The positions of a full batch; must not be modified. */
+    static final int[] ALL_ROWS = IntStream.range(0, Batch.MAX_ROWS).toArray();
+
     /** Receives the constant strings. */
     final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
 
@@ -25,14 +28,18 @@ final class FunctionResources {
 
     final DeclinedRows declined = new DeclinedRows();
 
-    /** The positions of a full batch; must not be modified. */
-    final int[] allRows = new int[Batch.MAX_ROWS];
-
     private BitSet distinct = new BitSet();
-    private long words;
+
+    /** The memory so far, which includes that of nested functions. */
+    private final long[] words;
 
     FunctionResources() {
-        Positions.ascend(0, allRows.length, allRows);
+        this.words = new long[1];
+    }
+
+    /** Creates the resources of a function within another one, such as the step of a fold. */
+    FunctionResources(FunctionResources outer) {
+        this.words = outer.words;
     }
 
     /** Declares that these columns, if there are any, have too many combinations for a memo. */
@@ -47,8 +54,8 @@ final class FunctionResources {
 
     /** Ends the evaluation if there is no room for more rows in some registers. */
     void reserve(int registers, int rows) {
-        words += (long) registers * rows;
-        NotVectorizableException.unless(words <= (long) MAX_REGISTERS * Batch.MAX_ROWS);
+        words[0] += (long) registers * rows;
+        NotVectorizableException.unless(words[0] <= (long) MAX_REGISTERS * Batch.MAX_ROWS);
     }
 
     /** Ends the evaluation unless a memo whose inputs include these columns may pay, and there is room for it. */
@@ -59,7 +66,7 @@ final class FunctionResources {
 
     /** Returns whether there is room for a memo that a kernel can do without. Half of the memory is left for other steps. */
     boolean tryReserveMemo() {
-        boolean hasRoom = words / Batch.MAX_ROWS + MEMO_REGISTERS <= MAX_REGISTERS / 2;
+        boolean hasRoom = words[0] / Batch.MAX_ROWS + MEMO_REGISTERS <= MAX_REGISTERS / 2;
         reserve(hasRoom ? MEMO_REGISTERS : 0);
         return hasRoom;
     }

@@ -6,12 +6,12 @@ import io.evenkeel.internal.lambda.Traversed;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The elements of a list that a scan has read into child vectors, or that a shuffle has encoded. Confined to the task's thread. */
 final class ListPairs extends ElementPairs {
+    private final RowForm.Column listForm;
     private final int list;
     private final int[] children = new int[Batch.MAX_ROWS];
     private Vector ids = new Vector();
@@ -28,9 +28,10 @@ final class ListPairs extends ElementPairs {
     private RowForm form = new RowForm.Unread();
     private int positionColumn;
 
-    /** @param list the column of the lists */
-    ListPairs(int list) {
-        this.list = list;
+    /** @param listForm the column of the lists */
+    ListPairs(RowForm.Column listForm) {
+        this.listForm = listForm;
+        this.list = listForm.number();
     }
 
     @Override
@@ -86,7 +87,7 @@ final class ListPairs extends ElementPairs {
 
     @Override
     Traversed traversed() {
-        return new Traversed.ListPart(new RowForm.Column(list, List.class));
+        return new Traversed.ListPart(listForm);
     }
 
     @Override
@@ -109,13 +110,8 @@ final class ListPairs extends ElementPairs {
     void load(int column, Vector into) {
         if (column < positionColumn) {
             into.pick(Objects.requireNonNull(elements).columns()[column], children, 0, size);
-            return;
-        }
-        long[] positions = into.open(size);
-        positions[0] = 0;
-        for (int pair = 1; pair < size; pair++) {
-            int isFirst = (parents[pair - 1] - parents[pair]) >> (Integer.SIZE - 1); // a mask, as parents ascend
-            positions[pair] = (positions[pair - 1] + 1) & ~isFirst;
+        } else {
+            loadPositions(into);
         }
     }
 }

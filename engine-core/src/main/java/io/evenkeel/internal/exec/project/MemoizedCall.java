@@ -102,9 +102,8 @@ final class MemoizedCall {
     private RowForm addSteps(ExpressionCompiler compiler, int expectedInputs) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
         memo.expectValues(expectedInputs);
-        int[] allRows = compiler.resources.allRows;
         int first = compiler.program.add((registers, count) -> {
-            Vector[] found = memo.compute(registers, count, allRows, count);
+            Vector[] found = memo.compute(registers, count, FunctionResources.ALL_ROWS, count);
             if (found == null) {
                 throw new NotVectorizableException();
             }

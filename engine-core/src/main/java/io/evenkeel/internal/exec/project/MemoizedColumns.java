@@ -72,9 +72,12 @@ final class MemoizedColumns implements ColumnFunction {
         Arrays.setAll(outputs, column -> new Vector());
     }
 
-    /** Returns the memo for rows of a form; empty if only numbers are computed from numbers, which costs about as much as a lookup. */
+    /**
+     * Returns the memo for rows of a form. It is empty if the function reads lists, or only computes numbers from numbers, which
+     * costs about as much as a lookup.
+     */
     static Optional<MemoizedColumns> of(RowForm form, ComputedColumns computed, ColumnFunction called) {
-        return computed.areNumbers() && !form.createsObjects(computed.used())
+        return (computed.areNumbers() && !form.createsObjects(computed.used())) || form.hasScannedList(computed.used())
                 ? Optional.empty()
                 : Optional.of(new MemoizedColumns(form, computed.used(), computed.types(), called));
     }

@@ -48,6 +48,7 @@ final class MergedResults {
             picked[column].pick(columns[column], positions, 0, positions.length);
             picked[column].settle(positions.length);
             NotVectorizableException.unless(types.get(column) == String.class
+                    || types.get(column) == List.class
                     || picked[column].dictionary().size() == 1);
         }
         add(picked, positions, positions.length);
@@ -62,6 +63,8 @@ final class MergedResults {
             if (types.get(column) == String.class && !shareDictionary(column, into)) {
                 long[] ids = open(into, rows);
                 into.use(areRepeated(column) ? translateStrings(column, ids) : copyStrings(column, ids));
+            } else if (types.get(column) == List.class && !shareDictionary(column, into)) {
+                into.use(copyLists(column, open(into, rows)));
             } else if (isConstant(column)) {
                 into.fill(parts.isEmpty() ? 0 : parts.get(0).columns()[column].get(0));
             } else {
@@ -91,7 +94,7 @@ final class MergedResults {
         return true;
     }
 
-    /** Returns false unless all strings are in one dictionary. */
+    /** Returns false unless all values are in one dictionary. */
     private boolean shareDictionary(int column, Vector into) {
         for (Part part : parts) {
             Dictionary strings = part.columns()[column].dictionary();
@@ -137,7 +140,19 @@ final class MergedResults {
         return all;
     }
 
-    private static long length(Dictionary strings, long[] ids, int count) {
+    private Dictionary copyLists(int column, long[] ids) {
+        Dictionary all = Dictionary.flat(null, filled, 0);
+        for (Part part : parts) {
+            for (int row = 0; row < part.count(); row++) {
+                Object list = part.columns()[column].value(row);
+                ids[part.positions()[row]] = list == null ? 0 : all.addObject(list);
+            }
+        }
+        return all;
+    }
+
+    /** Returns the length of the first strings together. */
+    static long length(Dictionary strings, long[] ids, int count) {
         long bytes = 0;
         for (int row = 0; row < count; row++) {
             bytes += strings.length((int) ids[row]);

@@ -41,6 +41,7 @@ final class NumberKernels {
             return new Column(value.number(), type);
         }
         LongBinaryOperator conversion = switch (value.type() + " to " + type) {
+            case "boolean to int", "int to boolean" -> (word, unused) -> word & 1;
             case "long to int" -> (word, unused) -> (int) word;
             case "int to double", "long to double" -> (word, unused) -> bits((double) word);
             case "double to int" -> (word, unused) -> (int) real(word);

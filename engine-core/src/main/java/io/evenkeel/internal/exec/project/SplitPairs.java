@@ -16,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** The parts of a string that a function splits. The code that leads to the string runs once for each row. Confined to the task's thread. */
 final class SplitPairs extends ElementPairs {
     private static final RowForm STRING = new RowForm.Column(0, String.class);
+    private static final RowForm NUMBERED = RowForm.Struct.pair(STRING, new RowForm.Column(1, int.class));
 
     /** Computes the strings; null once it has given up. */
     private @Nullable VectorizedFunction source;
 
     /** Null until a row has reached a split. */
     private @Nullable Tokenizer tokenizer;
+
+    /** The number of parts at the end of a string that get no pair, but are read with earlier ones. */
+    private int span;
 
     private Vector strings = new Vector();
     private Dictionary parts = Dictionary.flat(Concatenation.STRINGS, 0, 0);
@@ -36,16 +40,28 @@ final class SplitPairs extends ElementPairs {
                 0);
     }
 
+    /** Compiles a later part of the same string, whose id follows that of the current one. Returns null for any other operation. */
+    static @Nullable RowForm compile(ExpressionCompiler compiler, Value.Expression expression) {
+        if (!expression.name().equals(Value.Expression.LATER_PART)) {
+            return null;
+        }
+        int current = compiler.word(expression.operands().get(0));
+        int distance = compiler.word(expression.operands().get(1));
+        return new RowForm.Column(compiler.program.mapUnless(current, distance, 0, Long::sum), String.class);
+    }
+
     /** Replaces a split by its string. All paths must split in the same way. */
     private Trace ofString(Trace trace) {
-        if (!(trace.result() instanceof Value.Expression split)) {
+        if (!(trace.result() instanceof Value.Struct found && found.parts().get(0) instanceof Value.Expression split)) {
             return trace;
         }
+        int wanted = (int) ExpressionCompiler.literal(found.parts().get(1));
+        span = tokenizer == null ? wanted : span;
         Pattern separators =
                 (Pattern) ExpressionCompiler.literal(split.operands().get(1));
         int limit = (int) ExpressionCompiler.literal(split.operands().get(2));
         tokenizer = tokenizer == null ? new Tokenizer(separators, limit) : tokenizer;
-        NotVectorizableException.unless(limit <= 0 && tokenizer.isFor(separators, limit));
+        NotVectorizableException.unless(limit <= 0 && span == wanted && tokenizer.isFor(separators, limit));
         return new Trace(trace.tests(), split.operands().get(0), trace.roots());
     }
 
@@ -87,11 +103,11 @@ final class SplitPairs extends ElementPairs {
                 && !Objects.requireNonNull(tokenizer).split(strings.dictionary(), id, Batch.MAX_ROWS - size, parts)) {
             return false;
         }
-        if (first == parts.size()) {
+        if (first >= parts.size() - span) {
             parents[size] = position;
             ids[size++] = 0;
         }
-        for (int part = first; part < parts.size(); part++) {
+        for (int part = first; part < parts.size() - span; part++) {
             parents[size] = position;
             ids[size++] = part;
         }
@@ -105,12 +121,16 @@ final class SplitPairs extends ElementPairs {
 
     @Override
     RowForm elementForm() {
-        return STRING;
+        return NUMBERED;
     }
 
     @Override
     void load(int column, Vector into) {
-        System.arraycopy(ids, 0, into.open(size), 0, size);
-        into.use(parts);
+        if (column == 0) {
+            System.arraycopy(ids, 0, into.open(size), 0, size);
+            into.use(parts);
+        } else {
+            loadPositions(into);
+        }
     }
 }

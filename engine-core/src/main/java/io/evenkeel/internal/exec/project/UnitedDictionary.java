@@ -20,7 +20,7 @@ final class UnitedDictionary {
     /** Copies the new entries of a dictionary. Returns false if its rows do not share them, or there is no room. */
     boolean include(Dictionary source) {
         int[] known = translations.get(source);
-        if (source.size() == 1 || (known != null && known.length == source.size())) {
+        if (source.size() == 1 || source == dictionary || (known != null && known.length == source.size())) {
             return true;
         } else if (source.isFlat()
                 || !source.isUtf8()
@@ -40,8 +40,9 @@ final class UnitedDictionary {
     void translate(Vector strings, int[] positions, int count, long[] into) {
         int[] known = translations.getOrDefault(strings.dictionary(), new int[1]);
         long[] ids = strings.words(count);
+        boolean isOwn = strings.dictionary() == dictionary; // as for the variables of a fold
         for (int row = 0; row < count; row++) {
-            into[positions[row]] = known[(int) ids[row]];
+            into[positions[row]] = isOwn ? ids[row] : known[(int) ids[row]];
         }
     }
 }

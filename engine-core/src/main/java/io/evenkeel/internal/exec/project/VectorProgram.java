@@ -140,6 +140,11 @@ final class VectorProgram {
         return positions;
     }
 
+    /** Returns the columns of that batch. */
+    Vector[] columns() {
+        return columns;
+    }
+
     /** Returns the number of these rows. */
     int rows() {
         return rows;

@@ -35,7 +35,7 @@ final class VectorizedFunction implements ColumnFunction {
     private final RowForm resultForm;
     private final int firstColumn;
     private final int width;
-    final FunctionResources resources = new FunctionResources();
+    final FunctionResources resources;
     private final MergedResults results;
     private @Nullable Node root;
     private int paths;
@@ -46,6 +46,22 @@ final class VectorizedFunction implements ColumnFunction {
      * @param resultForm the form of the results. Its columns before {@code firstColumn} are known to be copied from the input.
      */
     VectorizedFunction(RowForm form, Function<List<Boolean>, Trace> tracer, RowForm resultForm, int firstColumn) {
+        this(form, tracer, resultForm, firstColumn, new FunctionResources());
+    }
+
+    /** Creates a function that runs within another one, and counts towards its memory. */
+    VectorizedFunction(
+            RowForm form, Function<List<Boolean>, Trace> tracer, RowForm resultForm, FunctionResources outer) {
+        this(form, tracer, resultForm, 0, new FunctionResources(outer));
+    }
+
+    private VectorizedFunction(
+            RowForm form,
+            Function<List<Boolean>, Trace> tracer,
+            RowForm resultForm,
+            int firstColumn,
+            FunctionResources resources) {
+        this.resources = resources;
         List<Class<?>> types =
                 Arrays.stream(resultForm.types()).skip(firstColumn).toList();
         this.form = form;
@@ -186,7 +202,6 @@ final class VectorizedFunction implements ColumnFunction {
             } else if (result != null) {
                 results.add(result.run(columns, positions, count), positions, count);
             } else if (test == null) {
-
                 next(true).evaluate(columns, positions, count);
             } else {
                 long version = resources.declined.version();

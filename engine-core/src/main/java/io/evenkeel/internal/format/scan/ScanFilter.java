@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.DynamicFilter;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -82,13 +84,22 @@ public final class ScanFilter {
 
     /** Returns the filter of a sink, or null if it does not start with a pure one. */
     static @Nullable ScanFilter of(ScanBatch target, ColumnSink sink) {
-        ComponentReads reads = target.loops().reads();
         List<SerializablePredicate<Object>> leading = sink.leadingFilters();
         List<SerializablePredicate<Object>> pure =
-                leading.stream().takeWhile(reads::isPure).toList();
+                leading.stream().takeWhile(filter -> isEligible(target, filter)).toList();
         DynamicFilter next = pure.size() == leading.size() ? sink.dynamicFilter() : null;
-        DynamicFilter dynamic = next != null && reads.isPure(next.key()) ? next : null;
+        DynamicFilter dynamic = next != null && isEligible(target, next.key()) ? next : null;
         return pure.isEmpty() && dynamic == null ? null : new ScanFilter(target, pure, dynamic);
+    }
+
+    /** A function must be pure, and not go through a list: copying the lists of the rows that pass would turn them into objects. */
+    private static boolean isEligible(ScanBatch target, Object function) {
+        RecordLoops rows = target.loops();
+        return rows.reads().isPure(function)
+                && (!rows.form()
+                                .hasScannedList(Objects.requireNonNullElseGet(
+                                        rows.reads().components(function), rows.form()::columns))
+                        || LambdaAnalyzer.isPure(function));
     }
 
     /** Returns whether statistics about a component may rule rows out. */

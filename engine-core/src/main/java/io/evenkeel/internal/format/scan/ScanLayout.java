@@ -159,6 +159,13 @@ public record ScanLayout(
                     ? RowForm.ofDeclared(declared, () -> columns++)
                     : new RowForm.Column(columns++, declared);
             ScanLayout elements = type instanceof ValueType.ListOf list ? elements(list.element()) : null;
+            if (isStoredAsItIs
+                    && elements != null
+                    && elements.form().beans().findAny().isEmpty()
+                    && form instanceof RowForm.Column column
+                    && declared == List.class) {
+                form = new RowForm.Column(column.number(), declared, elements.valueType());
+            }
             return new ScanLayout(
                     form,
                     component,

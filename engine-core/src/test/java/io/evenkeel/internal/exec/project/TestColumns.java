@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.BatchBuilder;
@@ -31,8 +32,11 @@ public final class TestColumns {
 
     static <T> boolean isVectorized(List<T> input, ColumnRows rows, SerializableFunction<T, ?> typed) throws Exception {
         SerializableFunction<Object, Object> function = Projections.untyped(typed);
-        ComputedColumns computed =
-                rows.records().computed(function, rows.columns().length).orElseThrow();
+        ComputedColumns computed = rows.records()
+                .computed(function, rows.columns().length)
+                .orElseThrow(() -> new AssertionError(
+                        LambdaAnalyzer.whyOpaque(function, rows.records().form())
+                                .orElse("no column holds its results")));
         VectorizedFunction vectorized = VectorizedFunction.of(
                 rows.records().form(), function, computed.rows().form(), computed.firstColumn());
         for (IntPredicate selection : List.<IntPredicate>of(

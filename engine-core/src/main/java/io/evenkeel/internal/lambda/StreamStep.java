@@ -1,0 +1,131 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.lambda.Value.Constant;
+import io.evenkeel.internal.record.Primitives;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a sequential stream does with one element. The terminal operation keeps its result in the last variables of the
+ * {@link Fold}. Immutable.
+ *
+ * @param stages the maps and filters
+ * @param type that of the elements after them
+ * @param function the argument of the terminal operation, if it has one
+ */
+record StreamStep(
+        List<Stage> stages,
+        Class<?> type,
+        Reduction reduction,
+        @Nullable Stage function) implements Fold.Step {
+    private static final Value ONE = new Constant(1, int.class);
+
+    /** A function with the interface through which the stream calls it. */
+    record Stage(Class<?> type, Value function, boolean isFilter) {
+        Value apply(Calls calls, Value... arguments) {
+            List<Value> all = new ArrayList<>(List.of(function));
+            all.addAll(List.of(arguments));
+            return calls.virtual(MethodResolver.functionalMethod(type), all);
+        }
+    }
+
+    /** The terminal operations. */
+    enum Reduction {
+        UNTIL_TRUE,
+        UNTIL_FALSE,
+        COUNT,
+        SUM,
+        COUNT_AND_SUM,
+        COLLECT,
+        COUNT_AND_COLLECT,
+        REDUCE,
+        /** These start from null, and are not understood if they meet one later. */
+        REDUCE_FROM_FIRST,
+        MIN,
+        MAX,
+        FIRST
+    }
+
+    @Override
+    public boolean run(Calls calls, Value element, List<Value> variables) {
+        ExecutionPath path = Objects.requireNonNull(calls.findings.path);
+        int last = variables.size() - 1;
+        if (reduction == Reduction.COLLECT || reduction == Reduction.COUNT_AND_COLLECT) {
+            variables.set(last - 1, new Constant(0, int.class));
+            variables.set(last, Value.Special.UNREAD);
+        }
+        Value value = element;
+        for (Stage stage : stages) {
+            Value result = stage.apply(calls, value);
+            if (!stage.isFilter()) {
+                value = result;
+            } else if (path.holds(result, sign -> sign == 0)) {
+                return true;
+            }
+        }
+        return switch (reduction) {
+            case UNTIL_TRUE, UNTIL_FALSE -> {
+                if (path.holds(call(calls, value), sign -> sign != 0) == (reduction == Reduction.UNTIL_TRUE)) {
+                    variables.set(FoldBuilder.STATUS, ONE);
+                }
+                yield true;
+            }
+            case COUNT -> add(calls, variables, last, ONE);
+            case SUM -> add(calls, variables, last, value);
+            case COUNT_AND_SUM -> add(calls, variables, last - 1, ONE) && add(calls, variables, last, value);
+            case COLLECT -> store(calls, variables, last - 1, ONE) && collect(calls, variables, value);
+            case COUNT_AND_COLLECT ->
+                add(calls, variables, last - 2, ONE)
+                        && store(calls, variables, last - 1, ONE)
+                        && collect(calls, variables, value);
+            case REDUCE -> store(calls, variables, last, call(calls, variables.get(last), value));
+            case REDUCE_FROM_FIRST, MIN, MAX, FIRST -> {
+                if (reduction == Reduction.FIRST) {
+                    variables.set(FoldBuilder.STATUS, ONE);
+                }
+                Value result = reduction == Reduction.FIRST || path.isNull(variables.get(last))
+                        ? value
+                        : combine(calls, calls.values.convert(variables.get(last), type), value);
+                yield result != null && !path.isNull(result) && store(calls, variables, last, result);
+            }
+        };
+    }
+
+    private Value call(Calls calls, Value... arguments) {
+        return Objects.requireNonNull(function).apply(calls, arguments);
+    }
+
+    private @Nullable Value combine(Calls calls, Value earlier, Value value) {
+        ExecutionPath path = Objects.requireNonNull(calls.findings.path);
+        boolean isMin = reduction == Reduction.MIN;
+        if (function == null) {
+            return Objects.requireNonNull(path.expressions)
+                    .invocation(
+                            ExpressionBuilder.method(Math.class, isMin ? "min" : "max", type, type),
+                            List.of(earlier, value));
+        }
+        Value result = call(calls, earlier, value);
+        return reduction == Reduction.REDUCE_FROM_FIRST
+                ? result
+                : path.holds(result, sign -> isMin ? sign > 0 : sign < 0) ? value : earlier;
+    }
+
+    private static boolean add(Calls calls, List<Value> variables, int index, Value amount) {
+        Class<?> sumType = variables.get(index).type();
+        Value sum = Objects.requireNonNull(calls.findings.expressions())
+                .operator("+", sumType, variables.get(index), calls.values.convert(amount, sumType));
+        return sum != null && store(calls, variables, index, sum);
+    }
+
+    private static boolean store(Calls calls, List<Value> variables, int index, Value value) {
+        variables.set(index, calls.values.convert(value, variables.get(index).type()));
+        return true;
+    }
+
+    private boolean collect(Calls calls, List<Value> variables, Value value) {
+        variables.set(variables.size() - 1, calls.values.convert(value, Primitives.box(type)));
+        return true;
+    }
+}
