@@ -176,6 +176,7 @@ final class ContainerCalls {
     }
 
     private void store(Container container, Value element) {
+        findings.holds(element);
         Object site = container.site();
         boolean follows = site != null && isFollowed(element);
         if (!follows) {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class Findings {
 
     static final String UNSTABLE_HASH = "uses a hash code that differs between JVMs, such as that of an enum";
+    private static final String PRINTS_IDENTITY = "may print an identity hash code, such as that of an array";
+
     private static final String LOST_BEAN = "uses a new bean in a way that is not tracked";
 
     private final @Nullable InputShape rows;
@@ -33,6 +35,8 @@ final class Findings {
 
     private boolean hashesElements;
     private boolean storesUnstableHash;
+    private boolean printsElements;
+    private boolean holdsIdentity;
 
     /** The rows of which columns are selected by the names in a local array. */
     private final Set<Value> selectedFrom = new HashSet<>();
@@ -111,6 +115,9 @@ final class Findings {
         if (hashesElements && storesUnstableHash) {
             impure(UNSTABLE_HASH);
         }
+        if (printsElements && holdsIdentity) {
+            impure(PRINTS_IDENTITY);
+        }
         if (tracksBeans
                 && (branches
                         || LocalObjects.hasNewBean(result)
@@ -181,8 +188,27 @@ final class Findings {
         hashesElements = true;
     }
 
+    /** Records that a value is converted to a string. */
+    void prints(Value value) {
+        printsElements |= PrintedValues.showsElements(value);
+        if (PrintedValues.showsIdentity(value)) {
+            impure(PRINTS_IDENTITY);
+        }
+    }
+
+    /** Records that the elements of a local array are printed, which may be any values that arrays and lists hold. */
+    void printsElements() {
+        printsElements = true;
+    }
+
+    /** Records that a value is stored in a list or an array. */
+    void holds(Value element) {
+        holdsIdentity |= PrintedValues.showsIdentity(element);
+    }
+
     /** Records that a value is stored in an array. */
     void stores(Value element) {
+        holds(element);
         storesUnstableHash |= !JdkCalls.hasStableHash(element);
         if (element.type().isAssignableFrom(String.class)) {
             storedNames = storedNames.and(column(element));

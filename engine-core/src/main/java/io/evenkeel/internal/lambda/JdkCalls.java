@@ -93,7 +93,6 @@ final class JdkCalls {
             "toIdentityString",
             "toURL");
 
-    private static final Set<String> PRINTERS = Set.of("valueOf", "toString", "append");
     private static final Set<String> ENUM_METHODS = Set.of("name", "ordinal", "toString", "equals", "compareTo");
 
     static final Set<String> LOOKUPS = Set.of("contains", "containsKey", "get", "getOrDefault", "size", "isEmpty");
@@ -201,6 +200,7 @@ final class JdkCalls {
             if (name.equals("hashCode") || name.equals("hash")) {
                 hash(arguments.get(0), name.equals("hash"));
             }
+            PrintedValues.noteElements(method, arguments, findings);
             Value computed = pure(result, arguments);
             if (result == Object[].class) {
                 findings.stores(Computed.UNKNOWN); // the elements of a list
@@ -271,21 +271,13 @@ final class JdkCalls {
         if (!isStatic && method.getName().equals("equals") && isImmutable(owner)) {
             return true; // these compare only with instances of their own class
         }
-        if (printsArray(method, arguments)) {
+        if (PrintedValues.of(method, arguments).stream().anyMatch(PrintedValues::showsIdentity)) {
             return false;
         }
         boolean isListed = isStatic
                 ? FUNCTION_LIBRARIES.contains(owner) || (isImmutable(owner) && owner != Locale.class)
                 : isInert(arguments.get(0));
         return isListed && areInert(arguments);
-    }
-
-    /** The string of an array contains its identity hash code. */
-    private static boolean printsArray(Method method, List<Value> arguments) {
-        return PRINTERS.contains(method.getName())
-                && method.getParameterCount() == 1
-                && method.getParameterTypes()[0] == Object.class
-                && arguments.get(arguments.size() - 1).type().isArray();
     }
 
     /** Interprets a call of a method that the receiver's class may override. */
@@ -313,6 +305,9 @@ final class JdkCalls {
                 && arguments.size() == 3
                 && arguments.get(1).type() == String.class;
         if (isListed && (wrapsCause || areInert(arguments.subList(1, arguments.size())))) {
+            if (owner == AssertionError.class) {
+                arguments.forEach(findings::prints); // it takes any object as its message
+            }
             pure(void.class, arguments);
         } else {
             findings.unknown("creates a " + owner.getSimpleName(), arguments, void.class);
@@ -323,9 +318,8 @@ final class JdkCalls {
     Value dynamic(InvokeDynamicInsnNode call, Class<?> context, Class<?> result, List<Value> arguments) {
         String factory = call.bsm.getOwner();
         if (factory.equals("java/lang/invoke/StringConcatFactory")) {
+            arguments.forEach(findings::prints);
             return areInert(arguments)
-                            && arguments.stream()
-                                    .noneMatch(value -> value.type().isArray())
                     ? pure(result, arguments)
                     : findings.unknown("converts an object to a string", arguments, result);
         }

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
@@ -80,9 +79,6 @@ final class MethodInterpreter extends Interpreter<Value> {
 
     private static final Set<Integer> INTEGER_DIVISIONS =
             Set.of(Opcodes.IDIV, Opcodes.LDIV, Opcodes.IREM, Opcodes.LREM);
-
-    /** Makes {@code String.format} print the hash code of an argument. */
-    private static final Pattern HASH_CONVERSION = Pattern.compile("%[-0-9$<.]*[hH]");
 
     private final Calls calls;
     private final Findings findings;
@@ -265,9 +261,6 @@ final class MethodInterpreter extends Interpreter<Value> {
         if (constant instanceof ConstantDynamic dynamic) {
             findings.unknown("loads a dynamic constant", List.of(), void.class);
             return computed(Type.getType(dynamic.getDescriptor()));
-        } else if (constant instanceof String format
-                && HASH_CONVERSION.matcher(format).find()) {
-            findings.hashesElements();
         }
         if (constant instanceof Type literal && literal.getDescriptor().startsWith("Ljava/")) {
             return new Value.Captured(ClassFiles.load(literal, owner));
