@@ -11,7 +11,7 @@ import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.operator.StoredSource;
-import io.evenkeel.internal.memory.ScanMemory;
+import io.evenkeel.internal.memory.MemoryAccounts;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
@@ -287,7 +287,7 @@ final class StepOpener implements Closeable {
     }
 
     private record Renumbered(TaskRun task, PartitionIndex partition)
-            implements TaskContext, ScanMemory, RoutingChecksum, FailureReport {
+            implements TaskContext, MemoryAccounts, RoutingChecksum, FailureReport {
 
         @Override
         public void addToChecksum(long term) {
@@ -325,8 +325,13 @@ final class StepOpener implements Closeable {
         }
 
         @Override
-        public LongPredicate newScanAccount() {
-            return task.newScanAccount();
+        public LongPredicate newAccount(String name) {
+            return task.newAccount(name);
+        }
+
+        @Override
+        public long operatorBytes() {
+            return task.operatorBytes();
         }
 
         @Override

@@ -18,7 +18,7 @@ import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.exec.result.Answers;
 import io.evenkeel.internal.id.AccumulatorId;
-import io.evenkeel.internal.memory.ScanMemory;
+import io.evenkeel.internal.memory.MemoryAccounts;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapOutput;
@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Runs on one thread; {@link #cancel} and {@link #interruptIfRunning} may be called from any.
  */
-public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, FailureReport {
+public final class TaskRun implements TaskContext, MemoryAccounts, RoutingChecksum, FailureReport {
 
     /**
      * Output sizes of at least this are stored exactly; smaller ones as an average, unless they are outliers. Large
@@ -68,7 +68,7 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, 
     private final ExecutorServices services;
     private final TaskCounters counters = new TaskCounters();
     private long routingChecksum;
-    private @Nullable ScanAccounts scans;
+    private @Nullable TaskAccounts accounts;
     private final LastRow lastRow;
     private final AtomicInteger nextFile = new AtomicInteger();
     /** Set by other threads; the task notices it at its next check. */
@@ -120,9 +120,9 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, 
                     () -> services.programs().open(description.program(), services.loader(), broadcasts);
             try {
                 TaskOutcome outcome;
-                try (ScanAccounts accounts = new ScanAccounts(memory);
+                try (TaskAccounts opened = new TaskAccounts(memory);
                         TaskSplitter splits = new TaskSplitter(this, services, history, program, copies, lastRow)) {
-                    scans = accounts;
+                    accounts = opened;
                     splitter = splits;
                     outcome = runProgram(program, memory, meter);
                     splits.succeeded(outcome.metrics());
@@ -438,8 +438,13 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum, 
     }
 
     @Override
-    public LongPredicate newScanAccount() {
-        return scans == null ? bytes -> true : scans.open();
+    public LongPredicate newAccount(String name) {
+        return accounts == null ? bytes -> true : accounts.open(name);
+    }
+
+    @Override
+    public long operatorBytes() {
+        return services.combineBytes();
     }
 
     /** Returns the inputs of one shuffle, in map order. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.memory.MemoryAccounts;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -9,21 +10,23 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.function.LongPredicate;
 
 /**
  * Selects the pairs with the smallest keys of a partition, and returns them sorted. Of equal keys the earlier ones are
  * selected and come first. A final sort and limit follow, so the input may be partitioned in any way. If the selected
  * rows outgrow their memory, they are passed on early to that sort, which can spill. Immutable.
  *
+ * <p>Every attempt of a task must write the same rows, so the limit follows from the memory settings and not from what is
+ * free. The task accounts for the rows as far as it has room, which makes its other operators spill.
+ *
  * @param order a serializable order of the keys
  */
 public record TopOperator(int count, Comparator<Object> order)
         implements Operator<Pair<Object, Object>, Pair<Object, Object>> {
 
-    /** The operators of a JVM take about an eighth of its heap together. */
-    private static final long HEAP_SHARE = 8;
-
-    private static final int MIN_TASKS = 8;
+    /** The limit in a context that has no execution memory. */
+    private static final long UNACCOUNTED_BYTES = 1 << 20;
 
     @Override
     public boolean selectsRows() {
@@ -57,12 +60,14 @@ public record TopOperator(int count, Comparator<Object> order)
 
     @Override
     public Records<Pair<Object, Object>> open(Records<Pair<Object, Object>> input, TaskContext context) {
-        Runtime jvm = Runtime.getRuntime();
-        return open(input, jvm.maxMemory() / (HEAP_SHARE * Math.max(MIN_TASKS, jvm.availableProcessors())));
+        // The keys that stay after a release take up to half as much again.
+        return context instanceof MemoryAccounts task
+                ? open(input, task.operatorBytes() / 2, task.newAccount("rows of a top-n"))
+                : open(input, UNACCOUNTED_BYTES, bytes -> true);
     }
 
-    Records<Pair<Object, Object>> open(Records<Pair<Object, Object>> input, long maxBytes) {
-        return new SortedRuns(input, new TopRows(new TopHeap<>(count, order), order, maxBytes), count == 0);
+    Records<Pair<Object, Object>> open(Records<Pair<Object, Object>> input, long maxBytes, LongPredicate account) {
+        return new SortedRuns(input, new TopRows(new TopHeap<>(count, order), order, maxBytes, account), count == 0);
     }
 
     private static final class SortedRuns implements Records<Pair<Object, Object>> {
@@ -107,6 +112,7 @@ public record TopOperator(int count, Comparator<Object> order)
         @Override
         public void close() throws IOException {
             run.clear();
+            best.releaseMemory();
             input.close();
         }
     }

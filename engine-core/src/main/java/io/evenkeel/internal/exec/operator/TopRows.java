@@ -13,6 +13,7 @@ import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,10 @@ final class TopRows implements ColumnSink {
 
     private final DynamicFilter filter;
     private final long maxBytes;
+    private final LongPredicate account;
+
+    /** The size that the account was last told. It also covers released rows until they are passed on. */
+    private long accountedBytes;
 
     /** The sizes of the latest pairs and their keys, which stand for those in the heap. */
     private RowSizes pairSizes = new RowSizes(new ObjectSizes());
@@ -38,8 +43,13 @@ final class TopRows implements ColumnSink {
     private @Nullable ColumnRows planned;
     private @Nullable PairProjection projection;
 
-    TopRows(TopHeap<Object, Pair<Object, Object>> best, Comparator<Object> order, long maxBytes) {
+    TopRows(
+            TopHeap<Object, Pair<Object, Object>> best,
+            Comparator<Object> order,
+            long maxBytes,
+            LongPredicate account) {
         this.maxBytes = maxBytes;
+        this.account = account;
         this.best = best;
         this.filter = DynamicFilter.ofPairs(
                 best::admits, order instanceof KeyOrder fields ? new BoundFilter(fields, best::bound) : null);
@@ -90,7 +100,21 @@ final class TopRows implements ColumnSink {
         }
         pairSizes.add(copy);
         keySizes.add(copy.key());
-        isOverLimit |= pairSizes.bytes() * best.heldRows() > maxBytes * measured;
+        long bytes = pairSizes.bytes() * best.heldRows() / measured;
+        isOverLimit |= bytes > maxBytes;
+        if (bytes > accountedBytes) {
+            accountFor(bytes + bytes / 8);
+        }
+    }
+
+    private void accountFor(long bytes) {
+        accountedBytes = bytes;
+        boolean unused = account.test(bytes);
+    }
+
+    /** Returns the memory to the task, after the last row has been passed on. Idempotent. */
+    void releaseMemory() {
+        accountFor(0);
     }
 
     /** Takes the rows out of the heap. Their keys go on rejecting later rows, unless they are too large themselves. */

@@ -5,7 +5,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.memory.ScanMemory;
+import io.evenkeel.internal.memory.MemoryAccounts;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Batch;
@@ -267,8 +267,8 @@ public sealed class ScanBatch permits ConstructingBatch {
 
     /** Accounts for the dictionaries if the task can. */
     void accountTo(TaskContext context) {
-        if (context instanceof ScanMemory memory) {
-            accountTo(memory.newScanAccount());
+        if (context instanceof MemoryAccounts memory) {
+            accountTo(memory.newAccount("dictionaries of a scan"));
         }
     }
 

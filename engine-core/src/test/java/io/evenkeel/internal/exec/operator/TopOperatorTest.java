@@ -32,7 +32,8 @@ class TopOperatorTest {
                 .mapToObj(row -> new Pair<Object, Object>(random.nextInt(300), row + "x".repeat(500)))
                 .toList();
         List<Pair<Object, Object>> selected = new ArrayList<>();
-        try (var top = new TopOperator(COUNT, ORDER).open(new IteratorRecords<>(rows.iterator()), maxBytes)) {
+        try (var top =
+                new TopOperator(COUNT, ORDER).open(new IteratorRecords<>(rows.iterator()), maxBytes, bytes -> true)) {
             assertThat(top.tryAdvance(selected::add)).isTrue();
             assertThat(top.forEachRemaining(selected::add)).isTrue();
         }

@@ -2,8 +2,11 @@ package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.internal.task.ExecutorSize;
+import io.evenkeel.record.Pair;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +66,29 @@ class TakeTopRowsTest {
             cluster.forgetEvents();
             assertThat(sorted.take(150)).isEqualTo(expected);
             assertThat(shuffled(cluster)).as("the sort has run").isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.03, 0.6})
+    void theMemorySettingsLimitTheSelectedRows(double fraction) {
+        try (TestCluster cluster = TestCluster.of(
+                new ExecutorSize(1, 1, ByteSize.ofMib(64)),
+                directory,
+                "evenkeel.memory.fraction",
+                String.valueOf(fraction),
+                "evenkeel.default.parallelism",
+                "1")) {
+            List<Pair<Long, String>> best = cluster.session()
+                    .range(0, ROWS)
+                    .map(row -> Pair.of(row, "x".repeat(1_000)))
+                    .sortBy(row -> key(row.key()))
+                    .limit(2_000)
+                    .collect();
+
+            assertThat(best.stream().map(Pair::key).toList()).isEqualTo(first(2_000, Comparator.naturalOrder()));
+            long shuffled = shuffled(cluster);
+            assertThat(shuffled > 2_000).as("%d shuffled rows", shuffled).isEqualTo(fraction < 0.1);
         }
     }
 

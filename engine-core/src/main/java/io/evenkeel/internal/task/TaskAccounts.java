@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.memory.MemoryAccounts;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.memory.Unspillable;
@@ -9,18 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/** The execution memory that a task's scans hold for their dictionaries. Confined to the task's thread; the task closes it. */
-final class ScanAccounts implements AutoCloseable {
+/** The execution memory of a task's {@link MemoryAccounts}. Confined to the task's thread; the task closes it. */
+final class TaskAccounts implements AutoCloseable {
     private final TaskMemory memory;
     private final List<MemoryLease> leases = new ArrayList<>();
 
-    ScanAccounts(TaskMemory memory) {
+    TaskAccounts(TaskMemory memory) {
         this.memory = memory;
     }
 
-    /** Returns an account as {@link ScanMemory#newScanAccount} describes it. It leaves room for the task's operators. */
-    LongPredicate open() {
-        MemoryLease lease = memory.lease(new Unspillable("dictionaries of a scan"));
+    /** Returns an account as {@link MemoryAccounts#newAccount} describes it. It leaves room for the task's operators. */
+    LongPredicate open(String name) {
+        MemoryLease lease = memory.lease(new Unspillable(name));
         leases.add(lease);
         return bytes -> {
             lease.shrinkTo(bytes);
