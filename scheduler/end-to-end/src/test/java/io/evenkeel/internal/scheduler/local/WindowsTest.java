@@ -80,6 +80,27 @@ final class WindowsTest {
     }
 
     @Test
+    void bothZerosAreOnePartitionInWhichEachRowKeepsItsOwn() {
+        for (List<Double> zeros : List.of(List.of(-0.0, 0.0), List.of(0.0, -0.0))) {
+            List<String> numbered = session.of(zeros)
+                    .window(zero -> zero, ascending((Double zero) -> zero.toString()))
+                    .select(rowNumber(), (zero, number) -> zero + " " + number)
+                    .collect();
+            assertThat(numbered).containsExactlyInAnyOrder("-0.0 1", "0.0 2");
+
+            // Only sessions return their key. As in an aggregation, it is either zero.
+            var sessions = session.of(zeros)
+                    .keyBy(zero -> zero)
+                    .sessions(zero -> Instant.EPOCH, Duration.ZERO)
+                    .collect();
+            assertThat(sessions.stream().map(Pair::value)).containsExactlyInAnyOrderElementsOf(zeros);
+            assertThat(sessions.stream().map(row -> row.key().key()).distinct())
+                    .singleElement()
+                    .isIn(zeros);
+        }
+    }
+
+    @Test
     void randomWindowsAgreeWithPlainJava() {
         Seeds.each("WindowsTest#randomWindowsAgreeWithPlainJava", 24, seed -> {
             Random random = new Random(seed);
