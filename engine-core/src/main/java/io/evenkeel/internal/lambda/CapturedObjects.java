@@ -4,6 +4,9 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.stats.Accumulator;
 import io.evenkeel.stats.LongAccumulator;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -33,20 +36,44 @@ public final class CapturedObjects {
     }
 
     /**
-     * Returns a lambda as a task gets it unless other code shares what it captures, and any other function as it is.
+     * Returns a lambda as a task gets it, and any other function as it is.
+     *
+     * @param stageCode the functions and operators of its stage, which may share what it captures
      */
-    public static Object asInTask(Object function) {
+    public static Object asInTask(Object function, List<Object> stageCode) {
         SerializedLambda lambda = SerializedLambdas.of(function).orElse(null);
         ClassLoader loader = function.getClass().getClassLoader();
-        Object replaced = lambda == null ? null : new CapturedObjects(loader).replace(lambda);
-        if (lambda == null || lambda.equals(replaced)) {
+        CapturedObjects captured = new CapturedObjects(loader);
+        if (lambda == null || lambda.equals(captured.replace(lambda))) {
             return function;
         }
         try {
+            do {
+                captured.visit(stageCode);
+            } while (captured.excludeShared());
+            Object replaced = captured.replace(lambda);
             Method factory = hostOf(lambda, loader).getDeclaredMethod("$deserializeLambda$", SerializedLambda.class);
             return factory.trySetAccessible() ? factory.invoke(null, replaced) : function;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException | IOException e) {
             return function;
+        }
+    }
+
+    /** Serialises some objects, and discards the bytes. */
+    private void visit(List<Object> roots) throws IOException {
+        try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
+            {
+                enableReplaceObject(true);
+            }
+
+            @Override
+            protected Object replaceObject(Object value) {
+                return replace(value);
+            }
+        }) {
+            for (Object root : roots) {
+                out.writeObject(root);
+            }
         }
     }
 

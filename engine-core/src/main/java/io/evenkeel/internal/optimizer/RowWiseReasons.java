@@ -11,7 +11,6 @@ import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.exec.project.CollapsedSteps;
-import io.evenkeel.internal.lambda.CapturedObjects;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.IdentityComparisons;
 import io.evenkeel.internal.lambda.InputShape;
@@ -36,13 +35,21 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the operators of a plan at which processing in column batches ends, and why. Stateless. */
+/** Finds the operators of a plan at which processing in column batches ends, and why. Confined to one thread. */
 final class RowWiseReasons {
 
-    private RowWiseReasons() {}
+    private final TaskFunctions inTask;
+
+    private RowWiseReasons(List<PlanNode> nodes) {
+        this.inTask = new TaskFunctions(nodes);
+    }
 
     /** Returns one line per operator, inputs first. */
     static List<String> of(List<PlanNode> nodes) {
+        return new RowWiseReasons(nodes).lines(nodes);
+    }
+
+    private List<String> lines(List<PlanNode> nodes) {
         Map<PlanNode, String> lines = new LinkedHashMap<>();
         ScannedBeans beans = new ScannedBeans(nodes, node -> false);
         List<Class<?>> classes = beans.classes();
@@ -66,8 +73,7 @@ final class RowWiseReasons {
     /**
      * Removes the maps and filters up to a node from the row-wise ones if a task vectorises them, alone or together.
      */
-    private static void removeCollapsed(
-            PlanNode last, Set<PlanNode> rowWise, Function<PlanNode, @Nullable InputShape> forms) {
+    private void removeCollapsed(PlanNode last, Set<PlanNode> rowWise, Function<PlanNode, @Nullable InputShape> forms) {
         List<PipeNode> chain = new ArrayList<>();
         PlanNode node = last;
         while (chain.size() < CollapsedSteps.MAX_STEPS
@@ -80,7 +86,7 @@ final class RowWiseReasons {
                             .noneMatch(step -> IdentityComparisons.areIn(
                                     step.operator().rowFunction().orElseThrow()))
                     && CollapsedSteps.areVectorizable(
-                            chain.stream().map(RowWiseReasons::stepInTask).toList(), forms.apply(node))) {
+                            chain.stream().map(this::stepInTask).toList(), forms.apply(node))) {
                 chain.forEach(rowWise::remove);
             }
             if (chain.size() == 1 && pipe.operator() instanceof FilterOperator) {
@@ -90,8 +96,8 @@ final class RowWiseReasons {
     }
 
     @SuppressWarnings("unchecked") // the step is only analysed
-    private static RowWork.Step stepInTask(PipeNode pipe) {
-        Object function = CapturedObjects.asInTask(pipe.operator().rowFunction().orElseThrow());
+    private RowWork.Step stepInTask(PipeNode pipe) {
+        Object function = inTask.of(pipe, pipe.operator().rowFunction().orElseThrow());
         return pipe.operator() instanceof MapOperator
                 ? new RowWork.Step((SerializableFunction<Object, Object>) function, null)
                 : new RowWork.Step(null, (SerializablePredicate<Object>) function);
@@ -125,24 +131,25 @@ final class RowWiseReasons {
         }
     }
 
-    private static Optional<String> reason(PlanNode node, List<@Nullable InputShape> inputs) {
+    private Optional<String> reason(PlanNode node, List<@Nullable InputShape> inputs) {
         if (node instanceof SourceNode source) {
             return reason(source.source());
         } else if (node instanceof ExchangeNode exchange) {
-            return reason(new KeyedSide(exchange.key(), exchange.value()), inputs.get(0));
+            return reason(node, new KeyedSide(exchange.key(), exchange.value()), inputs.get(0));
         } else if (node instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
             return IntStream.range(0, reduce.sides().size())
-                    .mapToObj(side -> reason(reduce.sides().get(side), inputs.get(side)))
+                    .mapToObj(side -> reason(node, reduce.sides().get(side), inputs.get(side)))
                     .flatMap(Optional::stream)
                     .findFirst();
         } else if (node instanceof PipeNode pipe) {
-            return reason(pipe.operator(), inputs.get(0));
+            return reason(node, pipe.operator(), inputs.get(0));
         }
         return Optional.empty();
     }
 
-    private static Optional<String> reason(KeyedSide side, @Nullable InputShape rows) {
-        return reason("key function", side.key(), rows).or(() -> reason("value function", side.value(), rows));
+    private Optional<String> reason(PlanNode node, KeyedSide side, @Nullable InputShape rows) {
+        return reason(node, "key function", side.key(), rows)
+                .or(() -> reason(node, "value function", side.value(), rows));
     }
 
     private static Optional<String> reason(RowSource<?> source) {
@@ -159,11 +166,11 @@ final class RowWiseReasons {
                                 + " is not a bean whose fields can be split into columns");
     }
 
-    private static Optional<String> reason(Operator<?, ?> operator, @Nullable InputShape rows) {
+    private Optional<String> reason(PlanNode node, Operator<?, ?> operator, @Nullable InputShape rows) {
         if (operator instanceof MapOperator<?, ?> map) {
-            return reason("function", map.function(), rows);
+            return reason(node, "function", map.function(), rows);
         } else if (operator instanceof FilterOperator<?> filter) {
-            return reason("predicate", filter.predicate(), rows);
+            return reason(node, "predicate", filter.predicate(), rows);
         }
         if (operator instanceof FlatMapOperator || operator instanceof MapMultiOperator) {
             return Optional.of(
@@ -176,24 +183,27 @@ final class RowWiseReasons {
     }
 
     /** The form describes the input of the whole function, so that is analysed if there is one, and otherwise each part. */
-    private static Optional<String> reason(String role, Object function, @Nullable InputShape rows) {
+    private Optional<String> reason(PlanNode node, String role, Object function, @Nullable InputShape rows) {
         return Projections.userFunctions(function).stream()
                 .filter(part -> !PruneColumns.isSelection(part))
-                .flatMap(part -> problem(part, rows == null ? part : function, rows).stream())
+                .flatMap(part -> problem(node, part, rows == null ? part : function, rows).stream())
                 .findFirst()
                 .map(problem -> "the " + role + " " + problem);
     }
 
-    private static Optional<String> problem(Object function, Object analysed, @Nullable InputShape rows) {
+    private Optional<String> problem(PlanNode node, Object function, Object analysed, @Nullable InputShape rows) {
         if (function.getClass().getName().startsWith("io.evenkeel.internal.exec.")) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is built in, and takes one row at a time");
         } else if (IdentityComparisons.areIn(function)) {
             return Optional.of("compares objects by identity, so its whole stage runs row by row");
-        } else if (FunctionKey.of(function).isEmpty()
-                && LambdaAnalyzer.isPureInTask(CapturedObjects.asInTask(function))) {
-            return Optional.empty();
         } else if (FunctionKey.of(function).isPresent()) {
             return LambdaAnalyzer.whyOpaque(analysed, rows).map(cause -> "is called for every row, since it " + cause);
+        }
+        Object copy = inTask.of(node, function);
+        if (LambdaAnalyzer.isPureInTask(copy)) {
+            return CollapsedSteps.fitsVectors(LambdaAnalyzer.analyze(copy, null).result())
+                    ? Optional.empty()
+                    : Optional.of("captures more than constants, and returns an object that no column can hold");
         }
         return Optional.of(
                 function.getClass().isHidden() || function instanceof Record

@@ -2,14 +2,19 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.StepFusion;
+import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.DeferredAdds;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.Value;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,15 +54,42 @@ public final class CollapsedSteps {
         return compose(steps, new Pass(), null);
     }
 
-    /**
-     * Returns whether a task may evaluate some steps together for a whole batch, provided that their results fit into
-     * vectors.
-     */
+    /** Returns whether a task may evaluate some steps together for a whole batch, and their results fit into vectors. */
     public static boolean areVectorizable(List<RowWork.Step> steps, @Nullable InputShape rows) {
         SerializableFunction<Object, Object> function = of(steps);
-        return FunctionKey.withSharedVariables(function).isPresent()
-                && LambdaAnalyzer.analyze(DeferredAdds.around(function, DeferredAdds.accumulatorsOf(function)), rows)
-                        .isPureInTask();
+        if (FunctionKey.withSharedVariables(function).isEmpty()) {
+            return false;
+        }
+        Analysis analysis =
+                LambdaAnalyzer.analyze(DeferredAdds.around(function, DeferredAdds.accumulatorsOf(function)), rows);
+        return analysis.isPureInTask() && fitsVectors(analysis.result());
+    }
+
+    /** Returns whether a result fits into vectors if its input does. A task decides that by the actual columns. */
+    public static boolean fitsVectors(Value result) {
+        if (result instanceof Value.Struct struct) {
+            return IntStream.range(0, struct.parts().size())
+                    .allMatch(part -> fitsVectors(struct.parts().get(part))
+                            || isSimple(RecordShape.of(struct.type())
+                                    .components()
+                                    .get(part)
+                                    .type()));
+        } else if (result instanceof Value.Choice choice) {
+            return choice.alternatives().stream().allMatch(CollapsedSteps::fitsVectors);
+        }
+        return result instanceof Value.Input
+                || result instanceof Value.Special
+                || result instanceof Value.Selected
+                || result instanceof Value.ChangedRow
+                || result instanceof Value.NarrowedRow
+                || isSimple(result.type())
+                || (result instanceof Value.Instance created
+                        && created.isLocal()
+                        && RecordShape.isPlainBean(created.type()));
+    }
+
+    private static boolean isSimple(Class<?> type) {
+        return type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type);
     }
 
     /** Returns the function of a {@code flatMap} that includes the steps before it. */

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static io.evenkeel.aggregate.FieldAggregators.count;
+import static io.evenkeel.aggregate.FieldAggregators.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,16 +11,22 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.BadRow;
+import io.evenkeel.record.Pair;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -356,6 +364,65 @@ class OptimizerRulesTest {
             assertThat(vectorized < SALES / 2)
                     .as("%d vectorized rows", vectorized)
                     .isEqualTo(capturesMutable);
+        }
+    }
+
+    record Holder(Map<Integer, Long> table) implements Serializable {}
+
+    /** Functions that look values up in a table that is too large for a generated loop. */
+    private static Map<String, Dataset<?>> lookups(Dataset<Sale> sales) {
+        Map<Integer, Long> rates = new HashMap<>();
+        IntStream.range(0, 20_000).forEach(shop -> rates.put(shop, shop % 7L));
+        Map<String, Dataset<?>> jobs = new LinkedHashMap<>();
+        jobs.put("number", counted(sales.map(sale -> rates.get(sale.shop()))));
+        jobs.put("record", counted(sales.map(sale -> new Sale(0, rates.get(sale.shop()), sale.note()))));
+        jobs.put("list", sales.map(sale -> List.of(rates.get(sale.shop()))).repartition(2));
+        jobs.put("array", sales.map(sale -> new long[] {rates.get(sale.shop())}).repartition(2));
+        jobs.put(
+                "list in record",
+                sales.map(sale -> Pair.of(1, List.of(rates.get(sale.shop())))).repartition(2));
+        jobs.put(
+                "collapsed",
+                counted(sales.map(sale -> new long[] {rates.get(sale.shop())}).map(array -> array.length)));
+        jobs.put(
+                "optional",
+                counted(sales.map(sale -> Optional.of(rates.get(sale.shop()))).map(Optional::get)));
+        jobs.put("filter", counted(sales.filter(sale -> rates.get(sale.shop()) > 1)));
+        Holder holder = new Holder(rates);
+        Dataset<Long> looked = sales.map(sale -> rates.get(sale.shop()));
+        jobs.put("shared", counted(looked.map(rate -> holder.table() == null ? 0 : rate)));
+        jobs.put("shared with a later stage", counted(looked).map(count -> holder.table() == null));
+        jobs.put("aggregation key", sales.aggregateBy(key(sale -> rates.get(sale.shop())), count(), Pair::of));
+        jobs.put(
+                "aggregation list key",
+                sales.aggregateBy(key(sale -> List.of(rates.get(sale.shop()))), count(), Pair::of));
+        jobs.put("group key", sales.groupBy(sale -> rates.get(sale.shop())).map(Pair::key));
+        return jobs;
+    }
+
+    private static <T> Dataset<?> counted(Dataset<T> rows) {
+        return rows.keyBy(row -> row).aggregate(Aggregators.count());
+    }
+
+    @Test
+    void theRowByRowSectionAgreesWithTheRowCountersForLookups() {
+        try (TestCluster cluster = cluster(Switch.ON, "")) {
+            lookups(sales(cluster)).forEach((name, rows) -> {
+                String explained = rows.explain();
+                cluster.forgetEvents();
+                assertThat(rows.collect()).isNotEmpty();
+                long vectorized = cluster.events(EngineEvent.TaskRowsCounted.class)
+                        .mapToLong(EngineEvent.TaskRowsCounted::vectorizedRows)
+                        .sum();
+                // The function that reads the holder is listed in any case.
+                long listed = explained
+                                .lines()
+                                .dropWhile(line -> !line.equals("Row by row"))
+                                .skip(1)
+                                .count()
+                        - (name.startsWith("shared") ? 1 : 0);
+                assertThat(listed > 0).as("%s: %s", name, explained).isEqualTo(vectorized < SALES / 2);
+            });
         }
     }
 
