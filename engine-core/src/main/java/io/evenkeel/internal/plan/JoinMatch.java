@@ -38,6 +38,11 @@ public record JoinMatch(
         Kind(String description) {
             this.description = description;
         }
+
+        /** Returns whether the rows have upper bounds. */
+        public boolean isRange() {
+            return this == RANGE || this == HALF_OPEN_RANGE;
+        }
     }
 
     /** The functions that return the lower and the upper bound of a row. */
@@ -62,7 +67,7 @@ public record JoinMatch(
     }
 
     /** Returns whether a lower bound is small enough for an upper bound. */
-    public static boolean reaches(@Nullable Object low, @Nullable Object high, boolean isStrict) {
+    private static boolean reaches(@Nullable Object low, @Nullable Object high, boolean isStrict) {
         return low != null && high != null && NaturalOrder.compare(low, high) < (isStrict ? 0 : 1);
     }
 
@@ -76,6 +81,11 @@ public record JoinMatch(
                                         right.high().apply(rightRow),
                                         kind == Kind.HALF_OPEN_RANGE)));
         return isInBounds && (predicate == null || predicate.test(new Pair<>(leftRow, rightRow)));
+    }
+
+    /** Returns whether a left row needs only its first match in a join of a type. */
+    public boolean matchesOnce(JoinType type) {
+        return !type.emitsPairs() || kind == Kind.AS_OF;
     }
 
     /** Returns the parts that it reads of the rows of one side. */

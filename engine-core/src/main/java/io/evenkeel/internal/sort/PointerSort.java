@@ -27,7 +27,7 @@ public final class PointerSort {
 
     /** The order of pairs with equal prefixes. */
     @FunctionalInterface
-    interface Ties {
+    public interface Ties {
         int compare(long leftReference, long rightReference);
     }
 
@@ -60,7 +60,7 @@ public final class PointerSort {
     }
 
     /** Sorts a range of pairs by their prefixes, and then by {@code ties} if that is given. */
-    static void sort(long[] pairs, int from, int to, long[] work, @Nullable Ties ties) {
+    public static void sort(long[] pairs, int from, int to, long[] work, @Nullable Ties ties) {
         if (2L * to > pairs.length || 2L * (to - from) > work.length) {
             throw new IllegalArgumentException(
                     "no room to sort " + (to - from) + " pairs in " + pairs.length + " and " + work.length + " longs");

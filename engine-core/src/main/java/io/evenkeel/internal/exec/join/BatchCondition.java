@@ -3,30 +3,57 @@ package io.evenkeel.internal.exec.join;
 import static io.evenkeel.internal.hash.GroupByHash.NONE;
 
 import io.evenkeel.internal.codegen.FailedRowException;
-import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the condition of a join to probe rows whose keys have been looked up. Each row gets a group of its own, of the build
- * rows that it matches, so that {@link Matches} treats it like any join. Confined to the task's thread.
+ * rows that it matches, so that {@link Matches} treats it like any join. A {@link VectorFinder} finds them if it can, and
+ * otherwise a {@link MatchFinder}. Confined to the task's thread.
  */
 final class BatchCondition {
 
-    private final MatchIndex.Finder finder;
+    private final JoinSpec spec;
     private final JoinMatch match;
+    private final MatchIndex index;
+    private final JoinRows build;
+    private final Runnable checkCancelled;
+    private final MatchFinder calls;
+    private final FoundMatches found = new FoundMatches();
 
-    /** For each probe row, where its matches start in {@link #buildPositions}. */
+    /** For each probe row, where its matches start in {@link #found}. */
     private final int[] starts = new int[Batch.MAX_ROWS + 1];
 
-    private int[] buildPositions = new int[Batch.MAX_ROWS];
+    /** Created once so many pairs have had equal keys that it pays to compile the condition. */
+    private @Nullable VectorFinder vectors;
 
-    BatchCondition(MatchIndex.Finder finder, JoinMatch match) {
-        this.finder = finder;
+    private long pairs;
+
+    /** The current batch, and whether {@link #vectors} has started on it. */
+    private @Nullable JoinRows probe;
+
+    private int size;
+    private boolean isVectorized;
+
+    /** Those of its rows that have a group: their indexes, positions and groups. */
+    private final int[] rows = new int[Batch.MAX_ROWS];
+
+    private final int[] positions = new int[Batch.MAX_ROWS];
+    private final int[] groups = new int[Batch.MAX_ROWS];
+    private int count;
+    private int next;
+
+    BatchCondition(JoinSpec spec, JoinMatch match, MatchIndex index, JoinRows build, Runnable checkCancelled) {
+        this.spec = spec;
         this.match = match;
+        this.index = index;
+        this.build = build;
+        this.checkCancelled = checkCancelled;
+        this.calls = new MatchFinder(spec, match, index, build.objects());
     }
 
     /** Returns whether it may run for a batch before the next functions run for the first row. */
@@ -44,43 +71,89 @@ final class BatchCondition {
         return starts;
     }
 
+    /** Returns whether the last matches were found on vectors. */
+    boolean isVectorized() {
+        return isVectorized;
+    }
+
     /**
-     * Replaces the groups of some of the selected rows, until they have a batch of matches.
+     * Starts on a batch of probe rows.
      *
-     * @param values creates the probe values
+     * @param selected the position of each row
+     * @param keyGroups the group of each row's key, or {@code NONE}
+     * @param usesVectors whether the optimizer rules allow that the condition is not called
+     */
+    void start(JoinRows values, int[] selected, int[] keyGroups, int rowCount, boolean usesVectors) {
+        probe = values;
+        size = rowCount;
+        count = 0;
+        next = 0;
+        for (int row = 0; row < rowCount; row++) {
+            rows[count] = row;
+            positions[count] = selected[row];
+            groups[count] = keyGroups[row];
+            count += keyGroups[row] == NONE ? 0 : 1;
+        }
+        for (int row = 0; row < count && pairs < ColumnRows.FEWEST_ROWS; row++) {
+            pairs += index.end(groups[row]) - index.start(groups[row]);
+        }
+        isVectorized = usesVectors && count > 0 && pairs >= ColumnRows.FEWEST_ROWS;
+        if (isVectorized) {
+            vectors = vectors == null ? new VectorFinder(spec, match, index, build, checkCancelled) : vectors;
+            isVectorized = vectors.start(values.columns().get(), positions, groups, count);
+        }
+    }
+
+    /**
+     * Replaces the groups of the next rows, until they have at least {@code limit} matches.
+     *
+     * @param from 0, or the previous result
      * @return the index after the last row whose group was replaced
      */
-    int narrow(RecordLoops values, Vector[] columns, int[] selected, int[] groups, int from, int to)
-            throws FailedRowException {
-        int size = 0;
-        int row = from;
-        for (; row < to && size < Batch.MAX_ROWS; row++) {
-            int count = groups[row] == NONE ? 0 : find(values, columns, selected[row], groups[row]);
-            if (buildPositions.length < size + count) {
-                buildPositions = Arrays.copyOf(buildPositions, size + count + Batch.MAX_ROWS);
-            }
-            starts[row] = size;
-            for (int i = 0; i < count; i++) {
-                buildPositions[size++] = finder.position(i);
-            }
-            groups[row] = count == 0 ? NONE : row;
+    int narrow(int[] keyGroups, int from, int limit) throws FailedRowException {
+        found.clear(next, count);
+        int last = isVectorized ? Objects.requireNonNull(vectors).find(next, limit, found) : NONE;
+        if (last == NONE) {
+            isVectorized = false;
+            found.clear(next, count);
+            last = call(limit);
         }
-        starts[row] = size;
+        int to = last == count ? size : rows[last];
+        int start = 0;
+        for (int row = from; row < to; row++) {
+            int matches = keyGroups[row] == NONE ? 0 : found.count(next++);
+            starts[row] = start;
+            start += matches;
+            keyGroups[row] = matches == 0 ? NONE : row;
+        }
+        starts[to] = start;
+        return to;
+    }
+
+    private int call(int limit) throws FailedRowException {
+        int row = next;
+        for (; row < count && found.size() < limit; row++) {
+            checkCancelled.run();
+            int matches = find(positions[row], groups[row]);
+            for (int i = 0; i < matches; i++) {
+                found.add(row, calls.position(i));
+            }
+        }
         return row;
     }
 
-    private int find(RecordLoops values, Vector[] columns, int position, int group) throws FailedRowException {
+    private int find(int position, int group) throws FailedRowException {
         try {
-            return finder.find(values.row(columns, position), group);
+            return calls.find(Objects.requireNonNull(probe).objects().apply(position), group);
         } catch (Exception e) {
             throw new FailedRowException(position, e);
         }
     }
 
     /** Replaces positions in the groups of {@link #narrow} by those of the build rows. */
-    void resolve(int[] positions, int count) {
-        for (int row = 0; row < count; row++) {
-            positions[row] = positions[row] == NONE ? NONE : buildPositions[positions[row]];
+    void resolve(int[] matches, int length) {
+        for (int row = 0; row < length; row++) {
+            matches[row] = matches[row] == NONE ? NONE : found.position(matches[row]);
         }
     }
 }

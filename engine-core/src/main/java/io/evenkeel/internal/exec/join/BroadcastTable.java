@@ -6,7 +6,6 @@ import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.vector.Batch;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +39,9 @@ final class BroadcastTable {
     }
 
     /** Returns the index for the condition of the one join that probes this table. The first task builds it. */
-    synchronized MatchIndex index(JoinMatch match, IntFunction<@Nullable Object> values) throws Exception {
+    synchronized MatchIndex index(JoinMatch match, JoinRows values) throws Exception {
         if (index == null) {
-            index = new MatchIndex(match, values, rows.starts(), size);
+            index = new MatchIndex(match, values, rows.starts(), size, false);
         }
         return index;
     }

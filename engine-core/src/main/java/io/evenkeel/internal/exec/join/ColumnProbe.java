@@ -159,12 +159,14 @@ final class ColumnProbe implements ColumnSink {
     /** Returns the position of the last probe row that was joined if the next sink wants no more. */
     private int join(ColumnRows rows, Plan current, int count) throws Exception {
         findGroups(rows, current.key(), count);
+        if (condition != null) {
+            JoinRows values = JoinRows.of(Objects.requireNonNull(current.values()), rows.columns());
+            condition.start(
+                    values, selected, groups, count, rows.reads().rules().eliminatesCalls());
+        }
         int last = NOT_STOPPED;
         for (int from = 0, to; from < count && last == NOT_STOPPED; from = to) {
-            to = condition == null
-                    ? count
-                    : condition.narrow(
-                            Objects.requireNonNull(current.values()), rows.columns(), selected, groups, from, count);
+            to = condition == null ? count : condition.narrow(groups, from, Batch.MAX_ROWS);
             matches.start(groups, from, to, emit);
             last = emitMatches(rows, current);
         }

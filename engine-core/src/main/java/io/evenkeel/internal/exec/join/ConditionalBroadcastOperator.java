@@ -8,7 +8,6 @@ import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.util.function.Consumer;
@@ -43,10 +42,12 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
     public Records<Object> open(Records<Pair<Object, Object>> input, TaskContext context) throws Exception {
         BroadcastTable table = (BroadcastTable) side.value();
         Lookup lookup = table.newLookup();
-        RecordLoops loops = RecordLoops.of(lookup.rows().form());
-        Vector[] columns = lookup.rows().columns();
-        IntFunction<@Nullable Object> rows = position -> loops.row(columns, position);
-        MatchIndex.Finder finder = table.index(match, rows).new Finder(rows, false, !type.emitsPairs());
+        JoinSpec spec = new JoinSpec(type, false, true);
+        JoinRows build =
+                JoinRows.of(RecordLoops.of(lookup.rows().form()), lookup.rows().columns());
+        IntFunction<@Nullable Object> rows = build.objects();
+        MatchIndex index = table.index(match, build);
+        MatchFinder finder = new MatchFinder(spec, match, index, rows);
         return MapMultiOperator.<Pair<Object, Object>, Object>opened(
                 input,
                 (Pair<Object, Object> row, Consumer<Object> output) -> {
@@ -55,9 +56,9 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
                     emit(row, group == GroupByHash.NONE ? 0 : finder.find(row.value(), group), finder, rows, output);
                 },
                 (rowByRow, next, surplus) -> new ColumnProbe(
-                        new JoinSpec(type, false, true),
+                        spec,
                         lookup,
-                        new BatchCondition(finder, match),
+                        new BatchCondition(spec, match, index, build, context::checkCancelled),
                         rowByRow,
                         next,
                         surplus));
@@ -67,7 +68,7 @@ public record ConditionalBroadcastOperator(JoinType type, JoinMatch match, Broad
     private void emit(
             Pair<Object, Object> row,
             int matches,
-            MatchIndex.Finder finder,
+            MatchFinder finder,
             IntFunction<@Nullable Object> rows,
             Consumer<Object> output) {
         if (!type.emitsPairs()) {

@@ -1,15 +1,16 @@
 package io.evenkeel.internal.exec.join;
 
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.hash.GroupByHash;
-import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.Positions;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Objects;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ConditionalProbe implements BatchSource {
 
     private final JoinSpec spec;
-    private final JoinMatch match;
+    private final HashJoin.Condition condition;
     private final JoinTable table;
     private final BatchSource input;
     private final JoinOutput output;
@@ -29,22 +30,21 @@ final class ConditionalProbe implements BatchSource {
     private final BitSet matchedBuild = new BitSet();
     private final int[] probePositions = new int[Batch.MAX_ROWS];
     private final int[] buildPositions = new int[Batch.MAX_ROWS];
-    private int[] groups = {};
+    private final int[] groups = new int[Batch.MAX_ROWS];
 
-    private MatchIndex.@Nullable Finder finder;
+    /** Created for the first probe row whose key is in the table. */
+    private @Nullable BatchCondition matcher;
+
+    private @Nullable Matches matches;
     private @Nullable RowDecoder decoder;
 
-    /** The current probe batch, its rows as objects, and those of them that have had a match in any pass. */
+    /** The current probe batch, and those of its rows that have had a match in any pass. */
     private @Nullable Batch probe;
 
-    private IntFunction<@Nullable Object> probeRows = row -> null;
     private BitSet matchedProbe = new BitSet();
 
-    /** The next probe row to look up; the matches of the one before it, and how many of them were emitted. */
+    /** The next probe row whose matches are to be found. */
     private int next;
-
-    private int found;
-    private int emitted;
 
     /** The next probe row to consider for being emitted alone. */
     private int nextAlone;
@@ -57,14 +57,14 @@ final class ConditionalProbe implements BatchSource {
     /** @param history null if the table holds the whole build side */
     ConditionalProbe(
             JoinSpec spec,
-            JoinMatch match,
+            HashJoin.Condition condition,
             JoinTable table,
             BatchSource input,
             JoinOutput output,
             @Nullable MatchHistory history,
             Runnable checkCancelled) {
         this.spec = spec;
-        this.match = match;
+        this.condition = condition;
         this.table = table;
         this.input = input;
         this.output = output;
@@ -91,39 +91,62 @@ final class ConditionalProbe implements BatchSource {
         }
     }
 
-    private void readProbeBatch() throws IOException {
+    private void readProbeBatch() throws Exception {
         Batch rows = input.next();
         probe = rows;
         if (rows == null) {
             buildRows = spec.preservesBuild() ? table.pairs(group -> true) : () -> null;
             return;
         }
-        groups = groups.length < rows.size() ? new int[rows.size()] : groups;
-        table.keys().find(rows.keys(), groups);
-        Batch values = rows.values();
-        decoder = decoder == null ? new RowDecoder(values.rowType()) : decoder;
-        probeRows = decoder.ofUnchanging(values);
         matchedProbe = history == null ? new BitSet() : history.nextBatch(rows.size());
-        next = 0;
         nextAlone = 0;
+        next = rows.size();
+        if (findGroups(rows)) {
+            Batch values = rows.values();
+            decoder = decoder == null ? new RowDecoder(values.rowType()) : decoder;
+            Positions.ascend(0, rows.size(), probePositions);
+            matcher().start(JoinRows.of(decoder, values), probePositions, groups, rows.size(), condition.usesVectors());
+            next = 0;
+        }
+    }
+
+    /** Looks up the rows that may still find a match, and returns whether there are any. */
+    private boolean findGroups(Batch rows) {
+        table.keys().find(rows.keys(), groups);
+        boolean skipsMatched = history != null && condition.match().matchesOnce(spec.type());
+        boolean hasGroup = false;
+        for (int row = 0; row < rows.size(); row++) {
+            if (groups[row] == nullGroup || (skipsMatched && matchedProbe.get(row))) {
+                groups[row] = GroupByHash.NONE;
+            }
+            hasGroup |= groups[row] != GroupByHash.NONE;
+        }
+        return hasGroup;
+    }
+
+    private BatchCondition matcher() throws Exception {
+        if (matcher == null) {
+            JoinRows rows = JoinRows.of(new RowDecoder(table.values().rowType()), table.values());
+            boolean usesVectors = condition.usesVectors() && table.size() >= ColumnRows.FEWEST_ROWS;
+            MatchIndex index = new MatchIndex(condition.match(), rows, table.starts(), table.size(), usesVectors);
+            matcher = new BatchCondition(spec, condition.match(), index, rows, checkCancelled);
+            matches = new Matches(matcher.starts(), Batch.MAX_ROWS);
+        }
+        return matcher;
     }
 
     /** Returns the next output of a probe batch: its matches, and then the rows that are emitted alone. */
     private @Nullable Batch joined(Batch rows) throws Exception {
         int limit = Math.min(table.rowsAtATime(), rows.rowsAtATime());
+        Batch pairs = pairs(rows, limit);
+        while (pairs == null && next < rows.size()) {
+            findMatches(limit);
+            pairs = pairs(rows, limit);
+        }
+        if (pairs != null) {
+            return pairs;
+        }
         int count = 0;
-        while (count < limit && (emitted < found || next < rows.size())) {
-            if (emitted == found) {
-                lookUp(next++);
-            } else {
-                probePositions[count] = next - 1;
-                buildPositions[count] = Objects.requireNonNull(finder).position(emitted++);
-                matchedBuild.set(buildPositions[count++]);
-            }
-        }
-        if (count > 0) {
-            return output.matched(rows, probePositions, table, buildPositions, spec.buildsLeft(), count);
-        }
         boolean isSemi = spec.type() == JoinType.SEMI;
         if ((isSemi || spec.preservesProbe()) && (history == null || history.isLastPass())) {
             for (; nextAlone < rows.size() && count < limit; nextAlone++) {
@@ -134,22 +157,35 @@ final class ConditionalProbe implements BatchSource {
         return count == 0 ? null : output.alone(rows, !spec.buildsLeft(), probePositions, count);
     }
 
-    private void lookUp(int row) throws Exception {
-        boolean matchesOnce = !spec.type().emitsPairs() || match.kind() == JoinMatch.Kind.AS_OF;
-        if (groups[row] == GroupByHash.NONE || groups[row] == nullGroup || (matchesOnce && matchedProbe.get(row))) {
-            return;
+    private void findMatches(int limit) throws Exception {
+        int from = next;
+        try {
+            next = matcher().narrow(groups, from, limit);
+        } catch (FailedRowException e) {
+            throw e.reason();
         }
-        if (finder == null) {
-            IntFunction<@Nullable Object> rows = new RowDecoder(table.values().rowType()).ofUnchanging(table.values());
-            finder = new MatchIndex(match, rows, table.starts(), table.size())
-            .new Finder(rows, spec.buildsLeft(), matchesOnce);
+        for (int row = from; row < next; row++) {
+            if (groups[row] != GroupByHash.NONE) {
+                matchedProbe.set(row);
+            }
         }
-        checkCancelled.run();
-        found = finder.find(probeRows.apply(row), groups[row]);
-        emitted = spec.type().emitsPairs() ? 0 : found;
-        if (found > 0) {
-            matchedProbe.set(row);
+        if (spec.type().emitsPairs()) {
+            Objects.requireNonNull(matches).start(groups, from, next, Matches.Emit.PAIRS);
         }
+    }
+
+    /** Returns the next of the matches that have been found; null if all are emitted. */
+    private @Nullable Batch pairs(Batch rows, int limit) throws Exception {
+        Matches found = matches;
+        int count = found == null ? 0 : found.next(limit);
+        if (found == null || count == 0) {
+            return null;
+        }
+        matcher().resolve(found.buildPositions(), count);
+        for (int row = 0; row < count && spec.preservesBuild(); row++) {
+            matchedBuild.set(found.buildPositions()[row]);
+        }
+        return output.matched(rows, found.probePositions(), table, found.buildPositions(), spec.buildsLeft(), count);
     }
 
     private @Nullable Batch unmatchedBuildRows(BatchSource all) throws IOException {

@@ -54,8 +54,13 @@ public final class HashJoin implements BatchSource {
     /** A partition whose build side has blocks left. */
     private record NestedLoop(JoinSpec spec, BuildSide build, JoinInput probe, MatchHistory history) {}
 
-    /** The condition of a join, and the codecs with which the times of an as-of join are sorted. */
-    record Condition(JoinMatch match, CodecRegistry codecs) {}
+    /**
+     * The condition of a join.
+     *
+     * @param codecs those with which the times of an as-of join are sorted
+     * @param usesVectors whether the optimizer rules allow that it is not called
+     */
+    record Condition(JoinMatch match, CodecRegistry codecs, boolean usesVectors) {}
 
     private HashJoin(
             JoinType type,
@@ -75,9 +80,10 @@ public final class HashJoin implements BatchSource {
 
     /** Opens the join of two shuffled or co-partitioned inputs. It reads the build side, and the probe side too if it spills. */
     public static HashJoin open(JoinType type, @Nullable JoinMatch match, ReduceInputs inputs) throws IOException {
+        boolean usesVectors = inputs.rules().vectorizes() && inputs.rules().eliminatesCalls();
         return open(
                 type,
-                match == null ? null : new Condition(match, inputs.codecs()),
+                match == null ? null : new Condition(match, inputs.codecs(), usesVectors),
                 new JoinInput(inputs.pairType(0), inputs.bytes(0), () -> inputs.batches(0)),
                 new JoinInput(inputs.pairType(1), inputs.bytes(1), () -> inputs.batches(1)),
                 inputs.spills(),
@@ -147,7 +153,7 @@ public final class HashJoin implements BatchSource {
     private BatchSource newProbe(JoinSpec spec, JoinTable table, BatchSource rows, @Nullable MatchHistory history) {
         return condition == null
                 ? new JoinProbe(spec, table, rows, output, history)
-                : new ConditionalProbe(spec, condition.match(), table, rows, output, history, checkCancelled);
+                : new ConditionalProbe(spec, condition, table, rows, output, history, checkCancelled);
     }
 
     /** A semi or anti join stores one right row per key, so it builds on the right rather than loop over a hot key. */

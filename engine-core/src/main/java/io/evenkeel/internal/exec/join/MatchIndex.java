@@ -1,203 +1,229 @@
 package io.evenkeel.internal.exec.join;
 
-import io.evenkeel.internal.codec.KeyOrder;
-import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.plan.JoinMatch;
-import io.evenkeel.internal.sort.ObjectPrefix;
-import io.evenkeel.record.Pair;
-import java.util.Arrays;
+import io.evenkeel.internal.sort.PointerSort;
+import io.evenkeel.internal.vector.Positions;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The build rows of a conditional join, ordered within each key so that a probe row finds its matches without a scan.
+ * The build rows of a conditional join, ordered within each key so that a probe row finds its candidates without a scan.
  * For an as-of condition they are sorted by descending time and searched by bisection. For a range condition they are
  * sorted by their lower bounds and form an implicit interval tree (Cormen et al., Introduction to Algorithms, section
  * 14.3), whose root is the middle of a range. A plain predicate needs no order.
  *
- * <p>Immutable; each thread searches with its own {@link Finder}.
+ * <p>Immutable; each thread searches with its own {@link MatchFinder}.
  */
 final class MatchIndex {
 
     /** The estimated memory per build row: its bounds as objects, the arrays, and a decoded copy of some columns. */
     static final int ROW_BYTES = 160;
 
-    private final JoinMatch match;
+    private final JoinMatch.Kind kind;
     private final int[] starts;
 
-    /** The position of the build row at each index, and its bounds. Rows with a null bound are last in their key. */
+    /** The position of the build row at each index, and its bounds. */
     private final int[] positions;
 
-    private final @Nullable Object[] lows;
-    private final @Nullable Object[] highs;
+    private final BoundValues lows;
+    private final BoundValues highs;
 
-    /** The largest upper bound in the subtree of each index. */
-    private final @Nullable Object[] highest;
+    /** For each key, the index after its last row, without those with a null bound; empty for a plain predicate. */
+    private final int[] ends;
 
-    /** For an as-of condition, the prefix of each time, which spares a search the cache misses of the objects. */
-    private final long[] prefixes;
+    /** The index of the largest upper bound in the subtree of each index. */
+    private final int[] highest;
 
-    /** The class of all times; null if they have several, or no prefixes. */
-    private final @Nullable Class<?> prefixedClass;
-
-    /** @param starts as {@link JoinTable#starts} */
-    MatchIndex(JoinMatch match, IntFunction<@Nullable Object> rows, int[] starts, int size) throws Exception {
-        boolean isRange = match.kind() != JoinMatch.Kind.PREDICATE && match.kind() != JoinMatch.Kind.AS_OF;
+    /**
+     * @param starts as {@link JoinTable#starts}
+     * @param usesVectors whether the bounds may be computed from the columns
+     */
+    MatchIndex(JoinMatch match, JoinRows rows, int[] starts, int size, boolean usesVectors) throws Exception {
         int indexed = match.kind() == JoinMatch.Kind.PREDICATE ? 0 : size;
-        this.match = match;
+        this.kind = match.kind();
         this.starts = starts;
         this.positions = new int[indexed];
-        this.lows = new Object[indexed];
-        this.highs = new Object[isRange ? size : 0];
-        this.highest = new Object[highs.length];
-        for (int group = 0; indexed > 0 && group < (starts.length == 0 ? size : starts.length - 1); group++) {
-            sort(rows, start(group), start(group + 1), isRange);
+        this.ends = new int[indexed == 0 || starts.length == 0 ? indexed : starts.length - 1];
+        this.highest = new int[kind.isRange() ? size : 0];
+        Positions.ascend(0, indexed, positions);
+        BoundValues unsortedLows = new BoundValues(indexed);
+        BoundValues unsortedHighs = new BoundValues(highest.length);
+        if (indexed > 0 && !(usesVectors && computeBounds(match.right(), rows, unsortedLows, unsortedHighs))) {
+            callBounds(match.right(), rows.objects(), unsortedLows, unsortedHighs);
         }
-        this.prefixedClass =
-                match.kind() == JoinMatch.Kind.AS_OF ? ObjectPrefix.commonClass(size, index -> lows[index]) : null;
-        this.prefixes = new long[prefixedClass == null ? 0 : size];
-        Arrays.setAll(prefixes, index -> lows[index] == null ? Long.MIN_VALUE : ObjectPrefix.of(lows[index]));
+        sort(unsortedLows, unsortedHighs);
+        this.lows = unsortedLows.picked(positions);
+        this.highs = kind.isRange() ? unsortedHighs.picked(positions) : unsortedHighs;
+        for (int group = 0; kind.isRange() && group < ends.length; group++) {
+            int unused = buildTree(start(group), ends[group]);
+        }
     }
 
-    private record Entry(
-            int position, @Nullable Object low, @Nullable Object high) {}
-
-    private int start(int group) {
-        return starts.length == 0 ? group : starts[group];
+    private boolean computeBounds(JoinMatch.Bounds bounds, JoinRows rows, BoundValues low, BoundValues high) {
+        JoinRows.Columns columns = rows.columns().get();
+        return BoundColumns.of(columns.loops(), bounds, kind.isRange())
+                .filter(fields -> fields.compute(columns.vectors(), positions, positions.length, true, low, high))
+                .isPresent();
     }
 
     @SuppressWarnings("NullAway") // rows and bounds may be null
-    private void sort(IntFunction<@Nullable Object> rows, int from, int to, boolean isRange) throws Exception {
-        Entry[] entries = new Entry[to - from];
-        for (int position = from; position < to; position++) {
+    private void callBounds(
+            JoinMatch.Bounds bounds, IntFunction<@Nullable Object> rows, BoundValues low, BoundValues high)
+            throws Exception {
+        Object[] lowValues = new Object[positions.length];
+        Object[] highValues = new Object[highest.length];
+        for (int position = 0; position < positions.length; position++) {
             Object row = rows.apply(position);
-            Object low = ValueCopier.copy(match.right().low().apply(row));
-            Object high = isRange && low != null
-                    ? ValueCopier.copy(match.right().high().apply(row))
-                    : null;
-            entries[position - from] = new Entry(position, isRange && high == null ? null : low, high);
-        }
-        Arrays.sort(entries, (one, other) -> KeyOrder.compare(one.low(), other.low(), !isRange, false));
-        for (int index = from; index < to; index++) {
-            positions[index] = entries[index - from].position();
-            lows[index] = entries[index - from].low();
-            if (isRange) {
-                highs[index] = entries[index - from].high();
+            lowValues[position] = ValueCopier.copy(bounds.low().apply(row));
+            if (kind.isRange() && lowValues[position] != null) {
+                highValues[position] = ValueCopier.copy(bounds.high().apply(row));
             }
         }
-        if (isRange) {
-            Object unused = buildTree(from, to);
+        low.store(lowValues);
+        high.store(highValues);
+    }
+
+    /** Orders the positions of each key by their lower bounds, and drops those with a null bound. Ties keep their order. */
+    private void sort(BoundValues low, BoundValues high) {
+        boolean isRange = kind.isRange();
+        long flipped = isRange ? Long.MIN_VALUE : Long.MAX_VALUE; // gives an unsigned number, ascending or descending
+        PointerSort.Ties ties = (one, other) -> {
+            int order = isRange ? low.compare((int) one, low, (int) other) : low.compare((int) other, low, (int) one);
+            return order != 0 ? order : Long.compare(one, other);
+        };
+        long[] pairs = {};
+        long[] work = {};
+        for (int group = 0; group < ends.length; group++) {
+            int from = start(group);
+            int to = start(group + 1);
+            if (pairs.length < 2 * (to - from)) {
+                pairs = new long[2 * (to - from)];
+                work = new long[pairs.length];
+            }
+            int count = 0;
+            for (int i = 0; i < to - from; i++) {
+                int position = isRange ? from + i : to - 1 - i; // rows in the order of time are then sorted already
+                pairs[2 * count] = low.prefix(position) ^ flipped;
+                pairs[2 * count + 1] = position;
+                count += low.isPresent(position) && (!isRange || high.isPresent(position)) ? 1 : 0;
+            }
+            if (count > 1) {
+                PointerSort.sort(pairs, 0, count, work, ties);
+            }
+            for (int i = 0; i < count; i++) {
+                positions[from + i] = (int) pairs[2 * i + 1];
+            }
+            ends[group] = from + count;
         }
     }
 
-    private @Nullable Object buildTree(int from, int to) {
+    /** Returns the index of the largest upper bound in a range, or -1 if it is empty. */
+    private int buildTree(int from, int to) {
         if (from == to) {
-            return null;
+            return -1;
         }
         int middle = (from + to) >>> 1;
-        highest[middle] = larger(highs[middle], larger(buildTree(from, middle), buildTree(middle + 1, to)));
+        highest[middle] = larger(larger(middle, buildTree(from, middle)), buildTree(middle + 1, to));
         return highest[middle];
     }
 
-    private static @Nullable Object larger(@Nullable Object one, @Nullable Object other) {
-        return NaturalOrder.compare(one, other) < 0 ? other : one;
+    private int larger(int index, int other) {
+        return other >= 0 && highs.compare(index, highs, other) < 0 ? other : index;
     }
 
-    /** Finds the matches of one probe row at a time. Confined to one thread. */
-    @SuppressWarnings("NullAway") // rows and bounds may be null
-    final class Finder {
+    int start(int group) {
+        return starts.length == 0 ? group : starts[group];
+    }
 
-        private final IntFunction<@Nullable Object> rows;
-        private final boolean buildsLeft;
-        private final int limit;
-        private int[] found = new int[16];
-        private int count;
+    /** Returns the index after the last row of a group that can match. */
+    int end(int group) {
+        return kind == JoinMatch.Kind.PREDICATE ? start(group + 1) : ends[group];
+    }
 
-        /**
-         * @param buildsLeft whether the build rows are the left ones, which only a plain predicate allows
-         * @param stopsAtFirst whether one match is enough, as in a semi join
-         */
-        Finder(IntFunction<@Nullable Object> rows, boolean buildsLeft, boolean stopsAtFirst) {
-            this.rows = rows;
-            this.buildsLeft = buildsLeft;
-            this.limit = stopsAtFirst || match.kind() == JoinMatch.Kind.AS_OF ? 1 : Integer.MAX_VALUE;
+    /** Returns the build position of the row at an index. */
+    int position(int index) {
+        return kind == JoinMatch.Kind.PREDICATE ? index : positions[index];
+    }
+
+    /** Finds the build rows whose bounds fit those of probe rows. Confined to one thread. */
+    final class Search {
+
+        /** The bounds of the probe rows, which the caller stores. */
+        final BoundValues probeLows;
+
+        final BoundValues probeHighs;
+
+        // The search that is under way.
+        private int row;
+        private int least;
+        private int[] found = {};
+        private int size;
+        private int limit;
+
+        Search(int probeRows) {
+            this.probeLows = new BoundValues(kind == JoinMatch.Kind.PREDICATE ? 0 : probeRows);
+            this.probeHighs = new BoundValues(kind.isRange() ? probeRows : 0);
         }
 
-        /** Finds the matches of a probe row among the build rows of a group, and returns their number. */
-        int find(@Nullable Object probe, int group) throws Exception {
-            count = 0;
-            int from = start(group);
-            int to = start(group + 1);
-            switch (match.kind()) {
-                case PREDICATE -> {
-                    for (int position = from; position < to && count < limit; position++) {
-                        offer(probe, position);
-                    }
-                }
-                case AS_OF -> findLatest(probe, match.left().low().apply(probe), from, to);
-                case RANGE, HALF_OPEN_RANGE ->
-                    search(
-                            probe,
-                            match.left().low().apply(probe),
-                            match.left().high().apply(probe),
-                            from,
-                            to);
+        /** Returns the index at which the candidates of a probe row begin, at the earliest. */
+        int first(int probe, int group) {
+            int first = start(group);
+            if (kind == JoinMatch.Kind.PREDICATE) {
+                return first;
+            } else if (!probeLows.isPresent(probe) || (kind.isRange() && !probeHighs.isPresent(probe))) {
+                return ends[group];
             }
-            return count;
-        }
-
-        /** Returns the build position of one of the last matches. */
-        int position(int number) {
-            return found[number];
-        }
-
-        private void findLatest(Object probe, @Nullable Object time, int from, int to) throws Exception {
-            int first = time == null ? to : from;
-            boolean hasPrefix = time != null && time.getClass() == prefixedClass && ObjectPrefix.exists(time);
-            long prefix = hasPrefix ? ObjectPrefix.of(time) : 0;
-            for (int end = to; first < end; ) {
+            for (int end = kind.isRange() ? first : ends[group]; first < end; ) {
                 int middle = (first + end) >>> 1;
-                boolean isLater = (hasPrefix && prefixes[middle] != prefix)
-                        ? prefixes[middle] > prefix
-                        : NaturalOrder.compare(lows[middle], time) > 0;
-                if (isLater) {
+                if (lows.compare(middle, probeLows, probe) > 0) {
                     first = middle + 1;
                 } else {
                     end = middle;
                 }
             }
-            for (int index = first; index < to && lows[index] != null && count == 0; index++) {
-                offer(probe, positions[index]);
-            }
+            return first;
         }
 
-        private void search(Object probe, Object low, Object high, int from, int to) throws Exception {
-            boolean isStrict = match.kind() == JoinMatch.Kind.HALF_OPEN_RANGE;
-            int middle = (from + to) >>> 1;
-            if (from == to || !JoinMatch.reaches(low, highest[middle], isStrict)) {
-                return;
-            }
-            search(probe, low, high, from, middle);
-            if (count < limit && JoinMatch.reaches(lows[middle], high, false)) {
-                if (JoinMatch.reaches(low, highs[middle], isStrict)) {
-                    offer(probe, positions[middle]);
+        /**
+         * Stores the ascending indexes of the next candidates of a probe row in {@code into[offset..max)}.
+         *
+         * @param from the result of {@link #first}, or the index after the previous candidate
+         * @return the offset after the last one, which is less than {@code max} only if there are no more
+         */
+        int candidates(int probe, int group, int from, int[] into, int offset, int max) {
+            int end = end(group);
+            if (!kind.isRange() || from == end) {
+                int count = Math.min(end - from, max - offset);
+                for (int i = 0; i < count; i++) {
+                    into[offset + i] = from + i;
                 }
-                if (count < limit) {
-                    search(probe, low, high, middle + 1, to);
-                }
+                return offset + count;
             }
+            row = probe;
+            least = from;
+            found = into;
+            size = offset;
+            limit = max;
+            search(start(group), end);
+            return size;
         }
 
-        private void offer(Object probe, int position) throws Exception {
-            if (match.predicate() != null) {
-                Object build = rows.apply(position);
-                if (!match.predicate().test(buildsLeft ? new Pair<>(build, probe) : new Pair<>(probe, build))) {
+        private void search(int first, int to) {
+            int below = kind == JoinMatch.Kind.HALF_OPEN_RANGE ? 0 : 1;
+            for (int from = first, middle; from < to && least < to; from = middle + 1) {
+                middle = (from + to) >>> 1;
+                if (probeLows.compare(row, highs, highest[middle]) >= below) {
                     return;
+                } else if (from < middle) {
+                    search(from, middle);
+                }
+                if (size == limit || lows.compare(middle, probeHighs, row) > 0) {
+                    return;
+                } else if (middle >= least && probeLows.compare(row, highs, middle) < below) {
+                    found[size++] = middle;
                 }
             }
-            found = count == found.length ? Arrays.copyOf(found, 2 * count) : found;
-            found[count++] = position;
         }
     }
 }

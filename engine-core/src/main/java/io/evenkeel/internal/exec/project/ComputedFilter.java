@@ -43,9 +43,12 @@ final class ComputedFilter implements Prefilter.Marker {
         if (read == null || FunctionKey.of(filter).isEmpty() || !records.form().createsObjects(read)) {
             return Optional.empty();
         }
-        return Optional.of(new ComputedFilter(
-                VectorizedFunction.of(records.form(), new Outcome(filter), new RowForm.Column(0, int.class), 0),
-                earlier));
+        return Optional.of(new ComputedFilter(evaluator(records.form(), filter), earlier));
+    }
+
+    /** Returns the function whose one column is 1 where a filter holds, and otherwise 0. It never calls the filter. */
+    static ColumnFunction evaluator(RowForm form, SerializablePredicate<Object> filter) {
+        return VectorizedFunction.of(form, new Outcome(filter), new RowForm.Column(0, int.class), 0);
     }
 
     @Override

@@ -68,14 +68,18 @@ public final class RowDecoder {
 
     /** Works like {@link #ofUnchanging} for a caller that reads only some parts of the rows. The others may be null or 0. */
     public IntFunction<@Nullable Object> ofParts(Batch batch, PartsRead read) {
-        view = view == null ? new BatchView(rowType) : view;
-        ColumnRows all = view.unshared(batch);
+        ColumnRows all = columnsOf(batch);
         return all.of(all.reads().both(null, read)).byPosition();
     }
 
-    private IntFunction<@Nullable Object> generated(Batch batch) {
+    /** Returns the rows of a batch as functions read them, which are valid as long as it does not change. */
+    public ColumnRows columnsOf(Batch batch) {
         view = view == null ? new BatchView(rowType) : view;
-        return view.unshared(batch).byPosition();
+        return view.unshared(batch);
+    }
+
+    private IntFunction<@Nullable Object> generated(Batch batch) {
+        return columnsOf(batch).byPosition();
     }
 
     /** Returns an iterator over a source that has {@code count} rows. It throws read errors as {@link UncheckedIOException}. */

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Joins by key functions, for every type and kind of condition and on every path, against nested loops. */
 @SuppressWarnings("NullAway") // keys and bounds are nullable
@@ -218,6 +220,25 @@ final class JoinConditionsTest {
     @Tag("fuzz")
     void inMemoryWithManySeeds() {
         inMemory(25);
+    }
+
+    /** Both sides have several batches, so that the conditions run on vectors, unless that rule is off. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "EliminatePureCalls"})
+    void inSeveralBatches(String excluded) {
+        try (TestCluster cluster = TestCluster.of(
+                1, 2, directory, "evenkeel.default.parallelism", "1", "evenkeel.optimizer.excludedRules", excluded)) {
+            Random random = new Random(49);
+            List<Event> more = events(random, 5_000, 0.02, 600, 40, 0);
+            List<Event> fewer = events(random, 1_200, 0.02, 600, 40, 0);
+            check(
+                    cases().subList(0, excluded.isEmpty() ? 7 : 1),
+                    cluster.session()::of,
+                    more,
+                    fewer,
+                    (type, rows) -> {});
+            check(cases().subList(0, 1), cluster.session()::of, fewer, more, (type, rows) -> {});
+        }
     }
 
     private void withHotKeyBeyondMemory(List<Case> cases) {
