@@ -72,6 +72,7 @@ final class ChainedSpillsTest {
         DISTINCT_BY(rows -> rows.distinctBy(Item::id)),
         GROUP(rows -> rows.groupBy(row -> row.id() % 2).flatMap(Pair::value)),
         SORT(rows -> rows.orderBy(descending(Item::name))),
+        TOP(rows -> rows.orderBy(descending(Item::name)).limit(ROWS)),
         WINDOW(rows ->
                 rows.window(row -> row.id() % 2, ascending(Item::day)).select(rowNumber(), (row, number) -> row)),
         TOP_PER_GROUP(rows -> rows.map(row -> new Item(row.id(), null, null, null))
@@ -156,7 +157,7 @@ final class ChainedSpillsTest {
     @EnumSource(names = {"SMALL_STATES", "DISTINCT_COUNT", "SORT", "WINDOW", "TOP_PER_GROUP"})
     @Tag("scaled")
     void aSpillLeavesTheLastBatchValid(Operation first) {
-        assertChainsReturnTheirInput(first, List.of(Operation.SMALL_STATES, Operation.SORT));
+        assertChainsReturnTheirInput(first, List.of(Operation.SMALL_STATES, Operation.SORT, Operation.TOP));
     }
 
     @ParameterizedTest
