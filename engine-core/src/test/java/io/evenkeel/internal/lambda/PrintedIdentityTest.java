@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A function is impure if an identity hash code can get into its result. */
+@SuppressWarnings({"UnnecessaryStringBuilder", "StringSplitter"}) // the functions are only analysed
 final class PrintedIdentityTest {
 
     record Holder(Object content) {}

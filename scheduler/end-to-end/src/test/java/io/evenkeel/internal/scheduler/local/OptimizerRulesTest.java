@@ -370,6 +370,7 @@ class OptimizerRulesTest {
     record Holder(Map<Integer, Long> table) implements Serializable {}
 
     /** Functions that look values up in a table that is too large for a generated loop. */
+    @SuppressWarnings("NullAway") // the table has every shop
     private static Map<String, Dataset<?>> lookups(Dataset<Sale> sales) {
         Map<Integer, Long> rates = new HashMap<>();
         IntStream.range(0, 20_000).forEach(shop -> rates.put(shop, shop % 7L));
