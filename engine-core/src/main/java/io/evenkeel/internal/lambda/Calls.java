@@ -106,7 +106,9 @@ final class Calls {
         Value receiver = arguments.get(0);
         findings.dereference(receiver);
         if (receiver instanceof Choice choice) {
-            return values.each(choice, alternative -> virtual(resolved, withReceiver(alternative, arguments)));
+            return findings.possibly(
+                    arguments,
+                    () -> values.each(choice, alternative -> virtual(resolved, withReceiver(alternative, arguments))));
         } else if (receiver instanceof Captured function && function.object() instanceof FunctionUse<?, ?> use) {
             return virtual(resolved, withReceiver(new Captured(use.function()), arguments)); // as in tasks
         } else if (receiver == Special.NULL) {
@@ -158,10 +160,9 @@ final class Calls {
             return null;
         }
         String name = resolved.getDeclaringClass().getSimpleName() + '.' + resolved.getName();
-        Value result = findings.unknown("calls " + name, List.of(), resolved.getReturnType());
+        findings.unknown("calls " + name, List.of(), resolved.getReturnType());
         findings.read(bean, PartsRead.of(PartsRead.exactClass(bean.type()), PartsRead.ALL));
-        findings.consume(direct(target, arguments));
-        return result;
+        return values.orOther(findings.possibly(arguments, () -> direct(target, arguments)), resolved.getReturnType());
     }
 
     private static List<Value> withReceiver(Value receiver, List<Value> arguments) {
@@ -214,6 +215,7 @@ final class Calls {
      * but reaches the captured values only through its body.
      */
     private Value closure(LambdaTarget target, Class<?> type, String method, List<Value> operands) {
+        BeanPaths.require(findings.beans == null);
         boolean isTraced = findings.expressions() != null; // a trace ends before any unknown code
         if (!isTraced && (findings.path != null || !operands.stream().allMatch(Calls::isShareable))) {
             findings.unknown("creates a lambda", List.of(), type);
@@ -260,7 +262,7 @@ final class Calls {
         Value object = new Instance(type, true);
         if (findings.path != null
                 ? findings.path.tracksObjects()
-                : findings.tracksBeans && RecordShape.isPlainBean(type)) {
+                : findings.beans != null && findings.beans.isOnPath() && RecordShape.isPlainBean(type)) {
             objects.allocate(object);
         }
         List<Value> all = new ArrayList<>(List.of(object));
@@ -356,7 +358,7 @@ final class Calls {
         if (known != null) {
             return known;
         }
-        boolean isWorthwhile = (findings.isPure() && instructions < SOFT_BUDGET)
+        boolean isWorthwhile = ((findings.isPure() || findings.beans != null) && instructions < SOFT_BUDGET)
                 || arguments.stream().anyMatch(Calls::mayLeadToColumns);
         if (found.isEmpty() || !isWorthwhile || active.size() >= MAX_DEPTH || !active.add(found.get())) {
             return findings.unknown("calls " + owner.getSimpleName() + '.' + name, arguments, type.returnType());
@@ -365,7 +367,7 @@ final class Calls {
                 .run(found.get().code());
         active.remove(found.get());
         // On a path, equal abstract arguments may take different branches. Equal beans may have different fields.
-        if (findings.path == null && !findings.tracksBeans) {
+        if (findings.path == null && findings.beans == null) {
             results.put(found.get(), result);
         }
         return result;

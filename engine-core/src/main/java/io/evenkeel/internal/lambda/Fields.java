@@ -85,8 +85,8 @@ final class Fields {
             }
         }
         if (field != null && owner instanceof Input bean && RecordShape.isBean(bean.type())) {
-            return values.compute(
-                    type, bean.part(PartsRead.accessor(field.getDeclaringClass(), field.getName()), type));
+            return values.orOther(
+                    bean.part(PartsRead.accessor(field.getDeclaringClass(), field.getName()), type), type);
         }
         return values.compute(type, owner);
     }
@@ -98,7 +98,7 @@ final class Fields {
             Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
             Field field = Objects.requireNonNull(resolve(ClassFiles.load(access.owner, context), access.name, type));
             objects.put(owner, field, type.isPrimitive() ? values.convert(value, type) : value);
-            if (findings.tracksBeans) {
+            if (findings.beans != null) {
                 return new Computed(void.class);
             }
         }

@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,6 @@ final class Findings {
 
     static final String UNSTABLE_HASH = "uses a hash code that differs between JVMs, such as that of an enum";
     private static final String PRINTS_IDENTITY = "may print an identity hash code, such as that of an array";
-
-    private static final String LOST_BEAN = "uses a new bean in a way that is not tracked";
 
     private final @Nullable InputShape rows;
     private final Set<Value> consumed = new HashSet<>();
@@ -50,38 +49,42 @@ final class Findings {
     /** Null if all paths are analysed together. */
     final @Nullable ExecutionPath path;
 
-    /**
-     * Whether the fields of new beans are {@linkplain LocalObjects tracked} in a function that is known not to branch. A value
-     * that is stored in one does not count as read. So the function is reported as impure if such a bean is used in any other way
-     * than through its fields, or if the JDK could call back, which may repeat or skip an assignment.
-     */
-    final boolean tracksBeans;
+    /** Null unless the fields of new beans are tracked on all paths. */
+    final @Nullable BeanPaths beans;
 
     Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless, @Nullable ExecutionPath path) {
-        this(rows, harmless, path, false);
+        this(rows, harmless, path, null);
     }
 
     private Findings(
             @Nullable InputShape rows,
             @Nullable HarmlessCalls harmless,
             @Nullable ExecutionPath path,
-            boolean tracksBeans) {
+            @Nullable BeanPaths beans) {
         this.rows = rows;
         this.harmless = harmless;
         this.path = path;
-        this.tracksBeans = tracksBeans;
+        this.beans = beans;
     }
 
-    /** Returns the findings of an analysis that {@link #tracksBeans}. */
-    static Findings trackingBeans(@Nullable InputShape rows) {
-        return new Findings(rows, null, null, true);
+    /** Returns the findings of an analysis that tracks {@link #beans}. */
+    static Findings trackingBeans(@Nullable InputShape rows, BeanPaths beans) {
+        return new Findings(rows, null, null, beans);
     }
 
     /** Records that code which is not interpreted gets some values. */
     void passesOn(List<Value> arguments) {
-        if (tracksBeans && !JdkCalls.areInert(arguments)) {
-            impure(LOST_BEAN);
-        }
+        BeanPaths.require(beans == null || JdkCalls.areInert(arguments));
+    }
+
+    /** Interprets a call that may not happen, as one of several possible targets. */
+    Value possibly(List<Value> arguments, Supplier<Value> call) {
+        return beans == null ? call.get() : beans.merging(arguments, call);
+    }
+
+    /** Records that the identity of a value is forgotten. */
+    void forgets(Value value) {
+        BeanPaths.require(beans == null || !LocalObjects.hasNewBean(value));
     }
 
     /** Returns the result of a call whose side effect is tolerated, or that the path understands; otherwise null. */
@@ -118,12 +121,7 @@ final class Findings {
         if (printsElements && holdsIdentity) {
             impure(PRINTS_IDENTITY);
         }
-        if (tracksBeans
-                && (branches
-                        || LocalObjects.hasNewBean(result)
-                        || consumed.stream().anyMatch(LocalObjects::hasNewBean))) {
-            impure(LOST_BEAN);
-        }
+        forgets(result);
         selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
         return new Analysis(
                 read,
@@ -138,6 +136,7 @@ final class Findings {
     /** Records that the whole content of a value matters. */
     void consume(Value value) {
         if (consumed.add(value)) {
+            forgets(value);
             read(value, PartsRead.ALL);
         }
     }

@@ -199,18 +199,24 @@ public final class LambdaAnalyzer {
                 () -> interpretAllPaths(function, type, arguments, rows));
     }
 
-    /** A map that fills a bean without branching is interpreted again, so that the bean becomes a record of its fields. */
+    /** A map that fills a bean is interpreted again, so that the bean becomes a record of its fields. */
     private static Analysis interpretAllPaths(
             Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
         Analysis general = interpret(function, type, arguments, () -> new Findings(rows, null, null));
-        if (type != SerializableFunction.class
-                || !general.isPureInTask()
-                || general.branches()
-                || !LocalObjects.hasNewBean(general.result())) {
+        if (type != SerializableFunction.class || !LocalObjects.hasNewBean(general.result())) {
             return general;
         }
-        Analysis exact = interpret(function, type, arguments, () -> Findings.trackingBeans(rows));
-        return exact.isPureInTask() ? exact : general;
+        try {
+            Analysis exact = BeanPaths.analyze(rows, findings -> {
+                Calls calls = new Calls(findings, Map.of());
+                Value result = call(calls, function, type, arguments);
+                BeanPaths.require(calls.elements().isEmpty());
+                return result;
+            });
+            return exact.isPureInTask() == general.isPureInTask() ? exact : general;
+        } catch (RuntimeException e) {
+            return general;
+        }
     }
 
     /** @param context everything besides the function that the result depends on */
@@ -234,12 +240,10 @@ public final class LambdaAnalyzer {
         try {
             for (int pass = 0; pass < MAX_PASSES; pass++) {
                 Findings findings = fresh.get();
-                List<Value> all = new ArrayList<>(List.of(new Captured(function)));
-                arguments.forEach(value -> all.add(value instanceof Input input ? findings.typed(input) : value));
                 Calls calls = new Calls(findings, elements);
-                Value result = calls.virtual(MethodResolver.functionalMethod(type), all);
+                Value result = call(calls, function, type, arguments);
                 if (calls.elements().equals(elements)) {
-                    return findings.finish(calls.objects.resolve(result));
+                    return findings.finish(result);
                 }
                 elements = calls.elements();
             }
@@ -248,6 +252,12 @@ public final class LambdaAnalyzer {
             // Returned, so that it is cached: exceeding the budget is the most expensive outcome.
             return failed(e);
         }
+    }
+
+    private static Value call(Calls calls, Object function, Class<?> type, List<Value> arguments) {
+        List<Value> all = new ArrayList<>(List.of(new Captured(function)));
+        arguments.forEach(value -> all.add(value instanceof Input input ? calls.findings.typed(input) : value));
+        return calls.objects.resolve(calls.virtual(MethodResolver.functionalMethod(type), all));
     }
 
     static Analysis failed(Throwable cause) {

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * The fields of the objects that a function allocates, such as a JavaBean that it fills by setters. They are tracked on a
- * traced {@link ExecutionPath}, and in a function {@linkplain Findings#tracksBeans without branches}. Neither has loops or merges
+ * traced {@link ExecutionPath}, and on each of the {@link BeanPaths}. Neither has loops or merges
  * values, so the identity of an abstract value is that of its object. Both analyses end before any code that is not interpreted
  * can change one. Confined to one thread.
  */
@@ -65,10 +65,13 @@ final class LocalObjects {
         return resolve(new Value.Struct(result.type(), fields));
     }
 
-    /** Returns whether a value is a plain bean that the function has allocated, or a record with one. */
+    /** Returns whether a value is a plain bean that the function has allocated, or may be a record with one. */
     static boolean hasNewBean(Value value) {
         if (value instanceof Value.Struct struct) {
             return struct.parts().stream().anyMatch(LocalObjects::hasNewBean);
+        }
+        if (value instanceof Value.Choice choice) {
+            return choice.alternatives().stream().anyMatch(LocalObjects::hasNewBean);
         }
         return value instanceof Value.Selected some ? hasNewBean(some.value()) : isNewBean(value);
     }

@@ -37,7 +37,7 @@ import org.objectweb.asm.tree.analysis.Interpreter;
 
 /**
  * Gives each instruction of one method its meaning on abstract values. ASM's {@link Analyzer} drives it through
- * branches, loops and exception handlers until nothing changes, or else it follows one {@link ExecutionPath}. Confined to one thread.
+ * branches, loops and exception handlers until nothing changes, or else it follows one {@link ExecutionPath} or one of the {@link BeanPaths}. Confined to one thread.
  */
 final class MethodInterpreter extends Interpreter<Value> {
 
@@ -86,6 +86,7 @@ final class MethodInterpreter extends Interpreter<Value> {
     private final Fields fields;
     private final Class<?> owner;
     private final Class<?> returnType;
+    private final List<Value> arguments;
     private final Map<Integer, Value> parameters = new HashMap<>();
 
     /** What each return instruction returns, as of its last visit. */
@@ -99,6 +100,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         this.fields = new Fields(findings, values, calls.objects);
         this.owner = owner;
         this.returnType = returnType;
+        this.arguments = arguments;
         int local = 0;
         for (Value argument : arguments) {
             parameters.put(local, argument);
@@ -108,11 +110,17 @@ final class MethodInterpreter extends Interpreter<Value> {
 
     /** Interprets the method and returns its result. */
     Value run(MethodNode code) {
+        boolean isOnPath =
+                findings.beans == null ? findings.path != null : findings.beans.follows(code, returnType, arguments);
+        return isOnPath ? run(code, true) : findings.possibly(arguments, () -> run(code, false));
+    }
+
+    private Value run(MethodNode code, boolean isOnPath) {
         try {
-            if (findings.path == null) {
-                mergePaths(code);
-            } else {
+            if (isOnPath) {
                 follow(code, code.instructions.getFirst(), newFrame(code), next -> false);
+            } else {
+                mergePaths(code);
             }
         } catch (AnalyzerException e) {
             throw unchecked(e);
@@ -158,12 +166,12 @@ final class MethodInterpreter extends Interpreter<Value> {
     @Nullable
     AbstractInsnNode follow(
             MethodNode code, AbstractInsnNode start, Frame<Value> frame, Predicate<AbstractInsnNode> isEnd) {
-        ExecutionPath path = Objects.requireNonNull(findings.path);
+        ExecutionPath path = findings.path;
         AbstractInsnNode next = start;
         while (next != null && !isEnd.test(next)) {
             AbstractInsnNode current = next;
-            AbstractInsnNode afterLoop = path.loops.skip(owner, code, current, frame);
-            next = afterLoop != null ? afterLoop : path.successor(code.instructions, current, frame);
+            AbstractInsnNode afterLoop = path == null ? null : path.loops.skip(owner, code, current, frame);
+            next = afterLoop != null || path == null ? afterLoop : path.successor(code.instructions, current, frame);
             try {
                 if (afterLoop == null && current.getOpcode() >= 0) {
                     frame.execute(current, this);
@@ -171,6 +179,7 @@ final class MethodInterpreter extends Interpreter<Value> {
             } catch (AnalyzerException e) {
                 throw unchecked(e);
             }
+            next = findings.beans == null ? next : findings.beans.successor(current, findings);
         }
         return next;
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Choice;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
@@ -146,6 +147,8 @@ final class ValueOperations {
 
     /** Returns a value that describes both. Where it is less precise, the inputs that it hides count as read. */
     Value merge(Value one, Value other) {
+        findings.forgets(one);
+        findings.forgets(other);
         if (one.equals(other)) {
             return one;
         }
@@ -158,12 +161,28 @@ final class ValueOperations {
         } else if (kind.isPrimitive() || one.equals(Computed.UNKNOWN) || other.equals(Computed.UNKNOWN)) {
             return compute(kind.isPrimitive() && one.type() == other.type() ? one.type() : kind, one, other);
         }
-        Value merged = one instanceof Struct left && other instanceof Struct right && left.type() == right.type()
-                ? mergeParts(left, right)
-                : choice(one, other);
+        Value merged;
+        if (withoutNull(one) instanceof Struct left
+                && withoutNull(other) instanceof Struct right
+                && left.type() == right.type()) {
+            boolean hasNull = one instanceof Choice || other instanceof Choice;
+            merged = hasNull ? choice(mergeParts(left, right), Special.NULL) : mergeParts(left, right);
+        } else {
+            merged = choice(one, other);
+        }
         boolean isTooLarge = merged.weight() > MAX_WEIGHT
                 || (merged instanceof Choice choice && choice.alternatives().size() > MAX_ALTERNATIVES);
         return isTooLarge ? compute(Object.class, merged) : merged;
+    }
+
+    /**
+     * Returns a value that is either the given one or any other of a type, as a field of a bean that other code may change. The
+     * parts of a nested record or bean then count as read only as far as they are used.
+     */
+    Value orOther(Value value, Class<?> type) {
+        boolean isFollowed =
+                !type.isPrimitive() && (type.isRecord() || JdkCalls.isImmutable(type) || RecordShape.isBean(type));
+        return isFollowed && value.type() == type ? merge(value, new Computed(type)) : compute(type, value);
     }
 
     /** Returns what a value is unless it is null; null itself if there is no other alternative. */

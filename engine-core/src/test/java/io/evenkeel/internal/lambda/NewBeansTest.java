@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A bean that a map fills without branching is analysed like a record of its fields. */
+/** A bean that a map fills is analysed like a record of its fields. */
 @SuppressWarnings({"NullAway", "NullAway.Init"}) // the fields of a new bean are null
 final class NewBeansTest {
     record Sale(String shop, long units, String note) {}
@@ -110,6 +110,68 @@ final class NewBeansTest {
     }
 
     @Test
+    void aFieldHasTheValuesOfAllPathsThatReturn() {
+        SerializableFunction<Line, ?> units = Line::getUnits;
+        SerializableFunction<Line, ?> shop = Line::getShop;
+        SerializableFunction<Sale, ?> eitherBean = sale -> {
+            Line first = Line.of(sale);
+            Line second = Line.of(sale);
+            (System.nanoTime() > 0 ? first : second).setShop(sale.note());
+            return first;
+        };
+        SerializableFunction<Sale, ?> checked = sale -> {
+            Line line = Line.of(sale);
+            if (System.nanoTime() == 0) {
+                line.setShop(sale.note());
+                throw new IllegalStateException("no clock");
+            }
+            return line;
+        };
+
+        assertThat(needed(eitherBean, FunctionReads.of(shop).read(PartsRead.ALL)))
+                .containsExactly(0, 2);
+        assertThat(needed(eitherBean, FunctionReads.of(units).read(PartsRead.ALL)))
+                .containsExactly(1);
+        assertThat(needed(checked, FunctionReads.of(shop).read(PartsRead.ALL))).containsExactly(0);
+        assertThat(FunctionReads.of(checked).mayThrow()).isTrue();
+    }
+
+    @Test
+    void aGetterOfANestedBeanReadsOnlyItsField() {
+        SerializableFunction<Sale, ?> order = sale -> {
+            Order made = new Order();
+            made.line = Line.of(sale);
+            made.note = sale.note();
+            return made;
+        };
+        SerializableFunction<Order, ?> units = made -> made.line.getUnits();
+        SerializableFunction<Order, ?> line = made -> made.line;
+
+        assertThat(needed(order, FunctionReads.of(units).read(PartsRead.ALL))).containsExactly(1);
+        assertThat(needed(order, FunctionReads.of(line).read(PartsRead.ALL))).containsExactly(0, 1);
+    }
+
+    static class Counted {
+        String shop;
+
+        Counted() {
+            shop = Long.toString(System.nanoTime());
+        }
+    }
+
+    static final class OfCounted extends Counted {}
+
+    static final class Shadowing extends Line {
+        String shop;
+    }
+
+    @Test
+    void aSuperclassMustBePlainToo() {
+        assertThat(RecordShape.isPlainBean(OfCounted.class)).isFalse();
+        assertThat(RecordShape.isPlainBean(Shadowing.class)).isFalse();
+    }
+
+    @Test
     void aBeanThatIsNotTrackedReadsAllThatIsStoredInIt() {
         List<SerializableFunction<Sale, ?>> functions = List.of(
                 sale -> {
@@ -118,9 +180,35 @@ final class NewBeansTest {
                 },
                 sale -> {
                     Line line = Line.of(sale);
-                    if (sale.note() == null) {
+                    for (int i = 0; i < sale.units(); i++) {
                         line.setShop("none");
                     }
+                    return line;
+                },
+                sale -> {
+                    Line line = Line.of(sale);
+                    try {
+                        line.setShop(Long.toString(Long.parseLong(sale.note())));
+                    } catch (NumberFormatException e) {
+                        line.setShop("none");
+                    }
+                    return line;
+                },
+                sale -> {
+                    Line line = Line.of(sale);
+                    Runnable clear = () -> line.setShop("none");
+                    clear.run();
+                    return line;
+                },
+                sale -> {
+                    Line line = Line.of(sale);
+                    Line[] all = {line};
+                    all[0].setShop("none");
+                    return line;
+                },
+                sale -> {
+                    Line line = Line.of(sale);
+                    System.out.println(line);
                     return line;
                 },
                 sale -> Optional.of(Line.of(sale))
