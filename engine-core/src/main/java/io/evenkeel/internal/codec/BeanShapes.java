@@ -18,6 +18,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -45,23 +46,35 @@ final class BeanShapes {
     static final ClassValue<Boolean> IS_PLAIN = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return type.getSuperclass() == Object.class
-                    && isBean(type)
-                    && !ClassTraits.resolvesOnRead(type)
-                    && ClassTraits.fields(type).noneMatch(field -> Modifier.isTransient(field.getModifiers()))
-                    && ClassFiles.code(type, "<init>", "()V")
-                            .filter(code ->
-                                    Arrays.stream(code.instructions.toArray()).allMatch(BeanShapes::isInitialisation))
-                            .isPresent();
+            if (!isBean(type) || ClassTraits.resolvesOnRead(type)) {
+                return false;
+            }
+            List<Class<?>> owners = ClassTraits.hierarchy(type).toList();
+            List<Field> fields = owners.stream().flatMap(ClassTraits::fields).toList();
+            return owners.stream().noneMatch(ClassTraits::isOfJdk)
+                    && fields.stream()
+                            .noneMatch(field -> Modifier.isTransient(field.getModifiers()) || field.isSynthetic())
+                    && fields.stream().map(Field::getName).distinct().count() == fields.size()
+                    && (ClassTraits.noArgumentConstructor(type).isEmpty()
+                            || owners.stream().allMatch(BeanShapes::hasPlainConstructor));
         }
     };
 
     private BeanShapes() {}
 
+    private static boolean hasPlainConstructor(Class<?> type) {
+        return ClassFiles.code(type, "<init>", "()V")
+                .filter(code ->
+                        Arrays.stream(code.instructions.toArray()).allMatch(next -> isInitialisation(next, type)))
+                .isPresent();
+    }
+
     /** Accepts the call of the superclass's constructor, and what assigns constants to fields. */
-    private static boolean isInitialisation(AbstractInsnNode next) {
+    private static boolean isInitialisation(AbstractInsnNode next, Class<?> type) {
         return next instanceof MethodInsnNode call
-                ? call.owner.equals("java/lang/Object") && call.name.equals("<init>")
+                ? call.owner.equals(Type.getInternalName(type.getSuperclass()))
+                        && call.name.equals("<init>")
+                        && call.desc.equals("()V")
                 : next.getOpcode() <= Opcodes.ALOAD
                         || List.of(Opcodes.GETSTATIC, Opcodes.PUTFIELD, Opcodes.RETURN)
                                 .contains(next.getOpcode());
