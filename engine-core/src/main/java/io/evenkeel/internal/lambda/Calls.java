@@ -134,6 +134,9 @@ final class Calls {
             if (lambda.isPresent()) {
                 return values.convert(lambda(lambda.get(), function.type(), rest), target.getReturnType());
             }
+            if (function.object() instanceof OwnedState) {
+                return objects.adopt(rest.get(0), findings);
+            }
             Optional<Value> known = resolved.getName().equals("apply")
                     ? EngineFunctions.apply(function.object(), rest.get(0), findings, values)
                     : Optional.empty();

@@ -149,6 +149,17 @@ public final class LambdaAnalyzer {
                 (Pair<Object, Object> pair) -> untyped.apply(pair.key(), pair.value()), pairs, List.copyOf(answers));
     }
 
+    /** Does the same for a reduce function, which may modify its first argument. */
+    @SuppressWarnings("unchecked") // the function is only analysed
+    public static Trace traceReduce(SerializableBiFunction<?, ?, ?> function, InputShape pairs, List<Boolean> answers) {
+        var untyped = (SerializableBiFunction<Object, Object, Object>) function;
+        OwnedState owned = new OwnedState();
+        return trace(
+                (Pair<Object, Object> pair) -> untyped.apply(owned.apply(pair.key()), pair.value()),
+                pairs,
+                List.copyOf(answers));
+    }
+
     /** Returns whether the engine can call an object. */
     static boolean isFunction(Object object) {
         for (Class<?> type : ENTRY_POINTS) {

@@ -27,6 +27,21 @@ final class LocalObjects {
         objects.put(object, new HashMap<>());
     }
 
+    /** Returns a tracked copy of a value if it is a plain bean of the input, and otherwise the value itself. */
+    Value adopt(Value value, Findings findings) {
+        if (!(value instanceof Value.Input bean && findings.isBean(bean) && RecordShape.isPlainBean(bean.type()))
+                || findings.isNullable(bean)) {
+            return value;
+        }
+        Value copy = new Value.Instance(bean.type(), true);
+        allocate(copy);
+        for (Field field : RecordShape.of(bean.type()).fields()) {
+            String accessor = PartsRead.accessor(field.getDeclaringClass(), field.getName());
+            put(copy, field, findings.typed(bean.part(accessor, field.getType())));
+        }
+        return copy;
+    }
+
     boolean contains(Value object) {
         return objects.containsKey(object);
     }

@@ -60,19 +60,27 @@ public final class GroupTable {
     private @Nullable Batch transientKeys;
 
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
-        this(combiner, codecs, true, SpareArrays.NONE);
+        this(combiner, codecs, Compiled.REDUCE, SpareArrays.NONE);
     }
 
-    /** @param eliminatesCalls whether a reduce function may be compiled */
-    GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, boolean eliminatesCalls, SpareArrays arrays) {
+    /** The functions of a combiner that may be compiled into a {@link Reduction}. */
+    enum Compiled {
+        NONE,
+        /** One that both adds and merges. */
+        REDUCE,
+        /** Any that merges. No values may be added to the table. */
+        MERGE
+    }
+
+    GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, Compiled compiled, SpareArrays arrays) {
         this.arrays = arrays;
         this.combiner = combiner;
         this.codecs = codecs;
-        if (combiner instanceof ObjectCombiner<Object, Object> own && own.create() instanceof SameValue) {
-            this.firstValues = new ValueColumns(codecs);
-            this.reduction = eliminatesCalls && own.isReduce() && !comparesRanks(own)
-                    ? new Reduction(own, firstValues, codecs)
-                    : null;
+        if (combiner instanceof ObjectCombiner<Object, Object> own) {
+            ValueColumns values = new ValueColumns(codecs);
+            boolean isCompiled = compiled == Compiled.MERGE || (compiled == Compiled.REDUCE && own.isReduce());
+            this.firstValues = own.create() instanceof SameValue ? values : null;
+            this.reduction = isCompiled && !comparesRanks(own) ? new Reduction(own, values, codecs) : null;
         } else {
             this.firstValues = null;
             this.reduction = null;

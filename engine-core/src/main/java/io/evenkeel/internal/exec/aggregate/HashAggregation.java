@@ -108,10 +108,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             long maxBytes) {
         this.step = step;
         this.combiner = combiner;
+        GroupTable.Compiled compiled = step == Step.FINAL ? GroupTable.Compiled.MERGE : GroupTable.Compiled.REDUCE;
         this.table = new GroupTable(
                 combiner,
                 context.codecs(),
-                context.rules().eliminatesCalls(),
+                context.rules().eliminatesCalls() ? compiled : GroupTable.Compiled.NONE,
                 context.spills().memory().spareArrays());
         this.spilled = new SpilledStates(context.spills());
         this.output = output;

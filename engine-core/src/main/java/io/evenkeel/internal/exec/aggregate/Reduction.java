@@ -10,7 +10,7 @@ import io.evenkeel.internal.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the accumulators of a reduce function share. It outlives them, as a table renews its states at each flush.
+ * What the accumulators of a reduce or merge function share. It outlives them, as a table renews its states at each flush.
  * Confined to the task's thread.
  */
 final class Reduction {
@@ -49,7 +49,7 @@ final class Reduction {
     @Nullable
     ReducedRows newRows(RowType type, RowForm form) {
         WordRows layout = WordRows.of(type, form);
-        return WordReducer.of(combiner.add(), layout)
+        return WordReducer.of(combiner.merge(), layout)
                 .map(reducer -> new ReducedRows(type, layout, reducer))
                 .orElse(null);
     }

@@ -43,7 +43,7 @@ final class ReducerCompiler {
     private int follow(List<Boolean> answers) {
         return ++paths > MAX_PATHS
                 ? ReducerCode.UNKNOWN
-                : node(answers, LambdaAnalyzer.traceOnPairs(function, arguments, answers));
+                : node(answers, LambdaAnalyzer.traceReduce(function, arguments, answers));
     }
 
     /** Compiles the rest of the function after some answers to its tests. */

@@ -17,7 +17,9 @@ import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A compiled reduce function gives the results of calling it, also if it has to give up. */
-@SuppressWarnings("NullAway") // components may be null
+@SuppressWarnings({"NullAway", "NullAway.Init"}) // components may be null
 final class GroupedReductionTest {
     @TempDir
     private Path temp;
@@ -164,6 +166,85 @@ final class GroupedReductionTest {
                 .isEqualTo(isCompiled);
     }
 
+    /** A state that its functions modify. */
+    static final class Stats {
+        long count;
+        BigDecimal highest = BigDecimal.ZERO;
+        String name;
+
+        Stats add(Total total) {
+            count = 31 * count + total.count;
+            highest = highest.max(total.amount.sum);
+            name = total.name;
+            return this;
+        }
+
+        Stats merge(Stats other) {
+            count = 31 * count + other.count;
+            highest = highest.max(other.highest);
+            name = count % 2 == 0 || other.name == null ? name : other.name;
+            return this;
+        }
+
+        @Override
+        public String toString() {
+            return count + " " + highest + " " + name;
+        }
+    }
+
+    /** Merges one state for each row, checks the results, and returns whether they are words. */
+    private static boolean mergesWords(Combiner<Total, Stats> combiner, GroupTable.Compiled compiled, long seed)
+            throws Exception {
+        GroupTable table = new GroupTable(Combiners.untyped(combiner), TestBatches.CODECS, compiled, SpareArrays.NONE);
+        Map<Object, Stats> expected = new HashMap<>();
+        List<Pair<Object, Object>> rows = rows(new Random(seed), 2_000);
+        for (int from = 0; from < rows.size(); from += 100) {
+            PairBatchBuilder pairs = new PairBatchBuilder(
+                    BatchBuilder.ofKeys(TestBatches.CODECS), BatchBuilder.ofValues(TestBatches.CODECS));
+            for (Pair<Object, Object> row : rows.subList(from, from + 100)) {
+                Stats state = new Stats().add((Total) row.value());
+                pairs.add(row.key(), state);
+                Stats before = expected.get(row.key());
+                expected.put(row.key(), before == null ? state : combiner.merge(before, state));
+            }
+            table.merge(pairs.build(), Integer.MAX_VALUE);
+        }
+        Batch states = table.pairs(0);
+        assertThat(states.size()).isEqualTo(expected.size());
+        for (int row = 0; row < states.size(); row++) {
+            assertThat(states.values().value(row))
+                    .hasToString(expected.get(states.keys().value(row)).toString());
+        }
+        return table.storesRows();
+    }
+
+    @Test
+    void aFunctionMayModifyItsFirstArgument() {
+        Seeds.each("GroupedReductionTest", 2, seed -> {
+            assertThat(mergesWords(merging(Stats::merge), GroupTable.Compiled.MERGE, seed))
+                    .isTrue();
+            assertThat(mergesWords(merging(Stats::merge), GroupTable.Compiled.REDUCE, seed))
+                    .isFalse();
+            assertThat(mergesWords(
+                            merging((a, b) -> a.merge(a).count > 0 ? b : a.merge(b)), GroupTable.Compiled.MERGE, seed))
+                    .isTrue();
+            assertThat(mergesWords(merging((a, b) -> b.merge(a)), GroupTable.Compiled.MERGE, seed))
+                    .isFalse();
+            // The call must see the state as it was before the compiled code gave up.
+            SerializableBiFunction<Stats, Stats, Stats> givingUp = (a, b) -> {
+                Stats merged = a.merge(b);
+                merged.name = b.count == 7 ? "seven" : merged.name;
+                return merged;
+            };
+            assertThat(mergesWords(merging(givingUp), GroupTable.Compiled.MERGE, seed))
+                    .isFalse();
+        });
+    }
+
+    private static Combiner<Total, Stats> merging(SerializableBiFunction<Stats, Stats, Stats> merge) {
+        return ObjectCombiner.from(Stats::new, Stats::add, merge);
+    }
+
     @Test
     void aFailureIsThatOfTheFunction() throws Exception {
         try (AggregationScene scene = new AggregationScene(temp, AggregationScene.PLENTY)) {
@@ -176,7 +257,8 @@ final class GroupedReductionTest {
 
     @Test
     void nothingIsCompiledIfTheRuleIsOff() throws Exception {
-        GroupTable table = new GroupTable(reducing(COMPILED.get(0)), TestBatches.CODECS, false, SpareArrays.NONE);
+        GroupTable table = new GroupTable(
+                reducing(COMPILED.get(0)), TestBatches.CODECS, GroupTable.Compiled.NONE, SpareArrays.NONE);
         PairBatchBuilder pairs = new PairBatchBuilder(
                 BatchBuilder.ofKeys(TestBatches.CODECS), BatchBuilder.ofValues(TestBatches.CODECS));
         pairs.add(1L, total(new Random(1), false));
