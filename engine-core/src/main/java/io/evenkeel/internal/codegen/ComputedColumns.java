@@ -76,6 +76,12 @@ public record ComputedColumns(
         });
     }
 
+    /** Returns only the layout of a pure function's results, whose new columns follow those of its input. */
+    public static Optional<RowForm> formOf(Object function, RowForm rows) {
+        return Projection.computing(function, rows, new BitSet(), new BitSet())
+                .map(given -> numbered(given, rows.columns().length(), new ArrayList<>()));
+    }
+
     /** Adds the columns that a function may unbox although it only passes them on. An unread primitive field is just 0. */
     private static void addUnboxed(RowForm form, BitSet columns) {
         for (int i = 0; form instanceof Struct row && i < row.parts().size(); i++) {

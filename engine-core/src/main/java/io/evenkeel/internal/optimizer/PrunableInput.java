@@ -98,8 +98,8 @@ record PrunableInput(KeyedInput input, List<PipeNode> steps, ScannedRows records
         }
         ScannedBeans beans = new ScannedBeans(PlanOrder.of(input.rows()), node -> false);
         return steps.stream().allMatch(beans::hasPureFunctions)
-                && Purity.isPure(input.key())
-                && Purity.isPure(input.value());
+                && Purity.isPure(input.key(), beans.formOf(input.rows()))
+                && Purity.isPure(input.value(), beans.formOf(input.rows()));
     }
 
     /** Returns the function that selects some parts of the values; empty if all columns that they come from are still needed. */

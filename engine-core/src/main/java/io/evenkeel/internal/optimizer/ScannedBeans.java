@@ -1,12 +1,14 @@
 package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.internal.codegen.ColumnRules;
-import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.format.scan.ScanLayout;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
@@ -14,18 +16,26 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.SourceNode;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows beans from the scans of a plan through pure filters and projections. A getter can be overridden and reads a mutable
- * field, so it is pure only where the bean is known to be new, and of exactly the scanned class. Immutable.
+ * Follows beans from the scans and maps that create them through pure filters and maps. A getter can be overridden and reads a mutable
+ * field, so it is pure only where the bean is known to be new, and of exactly that class. Immutable.
  */
 final class ScannedBeans {
+
+    private static final RowForm ANY_OBJECT = new RowForm.Column(0, Object.class);
+
+    /** The classes of the beans that maps create, also where the form of their results is unknown. */
+    private final List<Class<?>> classes = new ArrayList<>();
 
     /** The forms that have beans. */
     private final Map<PlanNode, RowForm> forms = new HashMap<>();
@@ -65,16 +75,37 @@ final class ScannedBeans {
         if (node instanceof SourceNode source) {
             return ScannedRows.layout(source.source()).map(ScanLayout::form);
         }
-        if (!(node instanceof PipeNode pipe) || !forms.containsKey(pipe.input()) || !hasPureFunctions(pipe)) {
+        if (!(node instanceof PipeNode pipe)) {
             return Optional.empty();
         }
-        Optional<RowForm> input = Optional.ofNullable(forms.get(pipe.input()));
-        return pipe.operator() instanceof MapOperator<?, ?> map
-                ? input.map(form -> new ComponentReads(form, ColumnRules.DEFAULT)
-                        .of(map.function())
-                        .part())
-                : input.filter(
-                        form -> pipe.operator() instanceof FilterOperator || pipe.operator() instanceof NameOperator);
+        RowForm input = forms.get(pipe.input());
+        if (pipe.operator() instanceof MapOperator<?, ?> map) {
+            List<Class<?>> created =
+                    beansIn(FunctionReads.of(map.function()).result()).toList();
+            classes.addAll(created);
+            if ((input == null && created.isEmpty()) || !hasPureFunctions(pipe)) {
+                return Optional.empty();
+            }
+            return input != null
+                    ? ComputedColumns.formOf(map.function(), input)
+                    : ComputedColumns.formOf(map.function(), ANY_OBJECT).filter(ScannedBeans::isComplete);
+        }
+        boolean keepsRows = pipe.operator() instanceof FilterOperator || pipe.operator() instanceof NameOperator;
+        return Optional.ofNullable(input).filter(form -> keepsRows && hasPureFunctions(pipe));
+    }
+
+    /** Returns whether a form has no column of objects, in which further beans could be. */
+    private static boolean isComplete(RowForm form) {
+        return Arrays.stream(form.types()).allMatch(type -> type == null || RecordShape.isImmutable(type));
+    }
+
+    /** Returns the classes of the new beans in a function's result. */
+    private static Stream<Class<?>> beansIn(Value result) {
+        if (!(result instanceof Value.Struct struct)) {
+            return Stream.empty();
+        }
+        Stream<Class<?>> inParts = struct.parts().stream().flatMap(ScannedBeans::beansIn);
+        return struct.type().isRecord() ? inParts : Stream.concat(Stream.of(struct.type()), inParts);
     }
 
     /** Returns the form of a node's rows; null if it is unknown or has no beans. */
@@ -85,11 +116,9 @@ final class ScannedBeans {
 
     /** Returns the classes of all beans. */
     List<Class<?>> classes() {
-        return forms.values().stream()
-                .flatMap(RowForm::beans)
-                .<Class<?>>map(RowForm::valueType)
-                .distinct()
-                .toList();
+        Stream<Class<?>> inForms =
+                forms.values().stream().flatMap(RowForm::beans).map(RowForm::valueType);
+        return Stream.concat(inForms, classes.stream()).distinct().toList();
     }
 
     /** Returns whether the functions that a node itself calls are pure. */

@@ -74,7 +74,8 @@ public final class Purity {
         return Projections.userFunctions(function).isEmpty();
     }
 
-    private static boolean isPure(Object function, @Nullable InputShape rows) {
+    /** Returns whether a function is pure for any rows, or for those of a shape unless that is null. */
+    public static boolean isPure(Object function, @Nullable InputShape rows) {
         return isPure(function)
                 || (rows != null && LambdaAnalyzer.analyze(function, rows).isPure());
     }
