@@ -22,8 +22,11 @@ import org.objectweb.asm.tree.TableSwitchInsnNode;
  * other way than through its fields, or if the JDK could call back.
  */
 final class BeanPaths {
+    /** Branches in succession multiply the paths, so with more on the first path no others are tried. */
+    private static final int MAX_FIRST_BRANCHES = 5;
+
     /** Each path is interpreted from the start, so this bounds the time of the analysis. */
-    private static final int MAX_PATHS = 32;
+    private static final int MAX_PATHS = 1 << MAX_FIRST_BRANCHES;
 
     /** For each branch of the current path, the number of its targets that later paths take. */
     private final List<Integer> remaining = new ArrayList<>();
@@ -51,6 +54,7 @@ final class BeanPaths {
             } catch (PathThrowsException e) {
                 findings.mayThrow();
             }
+            require(count > 1 || paths.remaining.size() <= MAX_FIRST_BRANCHES);
         } while (paths.advance());
         require(!results.isEmpty());
         ValueOperations values = new ValueOperations(findings);
