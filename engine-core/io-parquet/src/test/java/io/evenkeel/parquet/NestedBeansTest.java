@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,8 @@ final class NestedBeansTest {
     public static class Line extends OfSale {
         private Product product;
         private long bonus = 1;
+        Product replacement;
+        List<String> tags;
 
         static Line of(Sale sale, Product product) {
             Line line = new Line();
@@ -301,6 +304,58 @@ final class NestedBeansTest {
                 }
             }
         });
+    }
+
+    @Test
+    void fieldsThatAreNotSetStayNull() {
+        write(4);
+        try (EngineSession session = session(true)) {
+            Dataset<Line> lines = lines(session, false, Line::of);
+            long count = sales.stream().filter(sale -> sale.product < PRODUCTS).count();
+            ParquetFiles.write(lines, path("lines")).saveRecords(Line.class);
+
+            for (Dataset<Line> rows : List.of(
+                    lines,
+                    lines.repartition(2),
+                    lines.groupBy(Line::getName).flatMap(Pair::value),
+                    ParquetFiles.read(session, path("lines")).records(Line.class))) {
+                assertThat(rows.filter(line -> line.replacement == null && line.tags == null)
+                                .count())
+                        .isEqualTo(count);
+                assertThat(rows.collect())
+                        .allMatch(line -> line.replacement == null && line.tags == null && line.getSale() != null);
+            }
+        }
+    }
+
+    record Sparse(long units, Priced priced, List<String> tags, Product product) {}
+
+    @Test
+    void nullComponentsAreWrittenCachedAndShuffled() {
+        write(5);
+        List<Sparse> expected = sales.stream()
+                .map(sale -> new Sparse(sale.units, null, null, null))
+                .toList();
+        try (EngineSession session = session(false)) {
+            Dataset<Sparse> rows = sales(session).map(sale -> new Sparse(sale.getUnits(), null, null, null));
+            ParquetFiles.write(rows, path("sparse")).saveRecords(Sparse.class);
+            rows.writeJson(path("json")).saveRecords(Sparse.class);
+
+            assertThat(ParquetFiles.read(session, path("sparse"))
+                            .records(Sparse.class)
+                            .collect())
+                    .isEqualTo(expected);
+            assertThat(session.json(path("json")).records(Sparse.class).collect())
+                    .isEqualTo(expected);
+            assertThat(rows.distinct().collect())
+                    .hasSameElementsAs(Set.copyOf(expected))
+                    .doesNotHaveDuplicates();
+            assertThat(rows.repartition(1).collect()).isEqualTo(expected);
+            assertThat(rows.map(Sparse::priced).repartition(1).collect())
+                    .hasSize(SALES)
+                    .containsOnlyNulls();
+            assertThat(rows.cache().collect()).isEqualTo(expected);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Struct;
@@ -114,6 +115,12 @@ final class Projection {
             return new Struct(shape, parts);
         }
         RowForm present = value instanceof Value.Choice choice ? layoutOrNull(choice, declared) : null;
+        if (value == Value.Special.NULL
+                && declared != Object.class
+                && !declared.isEnum()
+                && !ConstantClasses.isValue(declared)) {
+            present = new Unread(); // a field that is not set, and whose values no column could hold
+        }
         if (present != null) {
             computes = true;
             return new RowForm.OrNull(COMPUTED, present);
