@@ -108,6 +108,7 @@ final class ListFoldsTest {
             ParquetFiles.write(summaries, output).overwrite(true).saveRecords(Summary.class);
 
             assertThat(ROW_WISE.sum()).isLessThan(ROWS / 2);
+            assertThat(summaries.explain()).doesNotContain("is called for every row");
             assertThat(ParquetFiles.read(session, output).records(Summary.class).collect())
                     .isEqualTo(expected);
             assertThat(summaries.sortBy(Summary::id).collect()).isEqualTo(expected);

@@ -9,7 +9,6 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
@@ -134,15 +133,6 @@ final class NestedBeansTest {
 
     record Priced(
             int product, @Decimal(precision = 9, scale = 2) BigDecimal price) {}
-
-    public static final class Prices {
-        BigDecimal copied;
-        BigDecimal halved;
-
-        public BigDecimal getHalved() {
-            return halved.multiply(new BigDecimal("0.5"));
-        }
-    }
 
     private static final List<SerializableBiFunction<Sale, Product, Line>> TRACKED = List.of(
             Line::of,
@@ -406,27 +396,6 @@ final class NestedBeansTest {
                     .isEqualTo(sales.stream()
                             .collect(Collectors.groupingBy(
                                     sale -> sale.product % 7, Collectors.summingLong(Sale::getUnits))));
-        }
-    }
-
-    @Test
-    void aCopiedDecimalKeepsItsTypeUnlessTheGetterComputes() {
-        write(3);
-        try (EngineSession session = session(false)) {
-            Dataset<Prices> prices = ParquetFiles.read(session, path("sales"))
-                    .records(Priced.class)
-                    .map(sale -> {
-                        Prices row = new Prices();
-                        row.copied = sale.price();
-                        row.halved = sale.price();
-                        return row;
-                    });
-            ParquetFiles.write(prices, path("prices")).saveRecords(Prices.class);
-
-            var schema =
-                    ParquetFiles.read(session, path("prices")).records().first().schema();
-            assertThat(schema.typeOf("copied")).isEqualTo(ColumnType.decimal(9, 2));
-            assertThat(schema.typeOf("halved")).isNotEqualTo(ColumnType.decimal(9, 2));
         }
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows beans from the scans and maps that create them through pure filters and maps. A getter can be overridden and reads a mutable
- * field, so it is pure only where the bean is known to be new, and of exactly that class. Immutable.
+ * field, so it is pure only where the bean is known to be new, and of exactly that class. The unmodifiable lists of a scan are followed too, since reading any other list may run a user's code. Immutable.
  */
 final class ScannedBeans {
 
@@ -37,7 +37,7 @@ final class ScannedBeans {
     /** The classes of the beans that maps create, also where the form of their results is unknown. */
     private final List<Class<?>> classes = new ArrayList<>();
 
-    /** The forms that have beans. */
+    /** The forms that have beans or such lists. */
     private final Map<PlanNode, RowForm> forms = new HashMap<>();
 
     /**
@@ -47,7 +47,8 @@ final class ScannedBeans {
     ScannedBeans(List<PlanNode> nodes, Predicate<PlanNode> isPersisted) {
         for (PlanNode node : nodes) {
             derive(node)
-                    .filter(form -> form.beans().findAny().isPresent() && !isPersisted.test(node))
+                    .filter(form -> (form.beans().findAny().isPresent() || form.hasScannedList(form.columns()))
+                            && !isPersisted.test(node))
                     .ifPresent(form -> forms.put(node, form));
         }
     }
@@ -108,7 +109,7 @@ final class ScannedBeans {
         return struct.type().isRecord() ? inParts : Stream.concat(Stream.of(struct.type()), inParts);
     }
 
-    /** Returns the form of a node's rows; null if it is unknown or has no beans. */
+    /** Returns the form of a node's rows; null if it is unknown or has neither beans nor scanned lists. */
     @Nullable
     RowForm formOf(PlanNode node) {
         return forms.get(node);
