@@ -53,6 +53,9 @@ final class FoldKernel implements VectorProgram.Step {
     private final @Nullable CollectedValues collected;
     private Vector[] results = {};
 
+    /** The length of the strings that were copied for {@link #ended}. */
+    private long endedBytes;
+
     private @Nullable RowForm elementForm;
     private @Nullable VectorizedFunction step;
     private Vector[] inputs = {};
@@ -139,6 +142,7 @@ final class FoldKernel implements VectorProgram.Step {
         ColumnRows all = child.rows();
         VectorizedFunction function = stepFor(all.records().form());
         ended.clear();
+        endedBytes = 0;
         int found = start(offsets, registers[lists].words(count), count);
         if (collected != null) {
             collected.start(children, ends, count);
@@ -207,6 +211,9 @@ final class FoldKernel implements VectorProgram.Step {
             int[] doneRows = new int[done];
             for (int column = 0; column < last.length; column++) {
                 last[column].pick(state[column], ending, 0, done);
+                if (last[column].dictionary().isFlat()) {
+                    copyStrings(last[column], done);
+                }
             }
             for (int i = 0; i < done; i++) {
                 doneRows[i] = rows[ending[i]];
@@ -224,6 +231,20 @@ final class FoldKernel implements VectorProgram.Step {
             ends[i] = ends[from];
         }
         active = remaining;
+    }
+
+    /** Copies the strings of lists that have ended, so that they do not retain those of the whole round. */
+    private void copyStrings(Vector ids, int count) {
+        Dictionary all = ids.dictionary();
+        long length = MergedResults.length(all, ids.words(count), count);
+        endedBytes += length;
+        NotVectorizableException.unless(all.isUtf8() && endedBytes <= Batch.MAX_BYTES);
+        Dictionary own = Dictionary.flat(Concatenation.STRINGS, count, (int) length);
+        long[] words = ids.open(count);
+        for (int i = 0; i < count; i++) {
+            words[i] = words[i] == 0 ? 0 : own.add(all, (int) words[i]);
+        }
+        ids.use(own);
     }
 
     /** Returns the columns of a round: those of the rows, of the elements, and of the variables. */
