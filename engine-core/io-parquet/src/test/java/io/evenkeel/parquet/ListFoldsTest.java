@@ -163,6 +163,29 @@ final class ListFoldsTest {
     }
 
     @Test
+    void soMaySumsAndCounts() {
+        for (Dataset<Order> orders : scans) {
+            assertThat(orders.aggregateBy(
+                                    FieldAggregators.key(order -> order.id() < ROWS),
+                                    FieldAggregators.sumLong(order -> order.items().stream()
+                                            .mapToLong(Item::quantity)
+                                            .sum()),
+                                    FieldAggregators.countIf(
+                                            order -> order.items().stream().noneMatch(item -> item.quantity() == 0)),
+                                    (all, units, complete) -> Pair.of(units, complete))
+                            .collect())
+                    .containsExactly(Pair.of(
+                            ALL.stream()
+                                    .flatMap(order -> order.items().stream())
+                                    .mapToLong(Item::quantity)
+                                    .sum(),
+                            ALL.stream()
+                                    .filter(order -> order.items().stream().allMatch(item -> item.quantity() > 0))
+                                    .count()));
+        }
+    }
+
+    @Test
     void aFailureOfOneElementFailsTheJob() {
         for (Dataset<Order> orders : scans) {
             assertThatThrownBy(() -> orders.map(order -> order.items().stream()

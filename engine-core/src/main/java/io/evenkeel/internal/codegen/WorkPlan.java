@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the remaining functions. Immutable.
  *
  * @param loops null if no function has to be called
- * @param further the inputs that this loop cannot hold, or for which it would create strings
+ * @param further the inputs that this loop cannot hold, or for which it would create strings or lists
  * @param late the inputs that are left to their accumulators, by index
  */
 public record WorkPlan(
@@ -73,7 +73,7 @@ public record WorkPlan(
                 late.put(i, new LateValues(records.form(), assembler, work.value(), input.function(), read.part()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnused && !late.containsKey(i);
-            boolean isVectorized = isCalled && isNumberOfStrings(records, input, values, read);
+            boolean isVectorized = isCalled && isNumberOfObjects(records, input, values, read);
             boolean isSeparate = isVectorized || i >= RowWork.MAX_INPUTS;
             called.add(isCalled && !isSeparate);
             if (isCalled && isSeparate) {
@@ -104,10 +104,10 @@ public record WorkPlan(
     }
 
     /**
-     * Returns whether an input is a number that a pure function computes from strings. The JIT eliminates most other
-     * objects.
+     * Returns whether an input is a number that a pure function computes from strings or scanned lists. The JIT
+     * eliminates most other objects.
      */
-    private static boolean isNumberOfStrings(RecordLoops records, Input input, Reads values, Reads read) {
+    private static boolean isNumberOfObjects(RecordLoops records, Input input, Reads values, Reads read) {
         BitSet columns = read.components();
         Class<?>[] types = records.form().types();
         return records.reads().rules().eliminatesCalls()
@@ -116,7 +116,8 @@ public record WorkPlan(
                 && values.part() != null
                 && read.isPure()
                 && columns != null
-                && columns.stream().anyMatch(column -> types[column] == String.class);
+                && (columns.stream().anyMatch(column -> types[column] == String.class)
+                        || records.form().hasScannedList(columns));
     }
 
     /** Returns the sums that share one loop, by index. One or two take less time in the loops that all programs share. */

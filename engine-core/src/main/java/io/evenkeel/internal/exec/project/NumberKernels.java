@@ -24,7 +24,7 @@ final class NumberKernels {
             return new Column(compiler.word(operands.get(0)), int.class);
         }
         LongBinaryOperator operation = expression.method() == null
-                ? operator(expression.signature().replace("char", "int"))
+                ? operator(expression.signature().replace("char", "int").replace("boolean", "int"))
                 : method(expression.signature());
         return operation == null
                 ? null

@@ -10,6 +10,7 @@ import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -182,6 +183,13 @@ final class FoldKernelTest {
     void loops() throws Exception {
         check(FoldKernelTest::firstGift);
         check(order -> {
+            boolean isOdd = false;
+            for (Item item : order.items()) {
+                isOdd ^= item.gift();
+            }
+            return isOdd;
+        });
+        check(order -> {
             BigDecimal total = BigDecimal.ZERO;
             int units = 0;
             for (Item item : order.items()) {
@@ -291,6 +299,22 @@ final class FoldKernelTest {
                     }
                     return best == null ? 0 : best.quantity();
                 }))
+                .isFalse();
+    }
+
+    @Test
+    void stringsThatGrowWithEachElementAreLimited() throws Exception {
+        SerializableFunction<Order, Integer> length =
+                order -> order.tags().stream().reduce("", String::concat).length();
+        List<Order> orders = IntStream.range(0, 400) // a list ends in each round
+                .mapToObj(id -> new Order(
+                        id, null, List.of(), Collections.nCopies(id, "tag " + id + "-".repeat(60)), List.of()))
+                .toList();
+        List<Order> shorter = orders.subList(0, 100);
+
+        assertThat(TestColumns.isVectorized(shorter, ScannedColumns.of(shorter), length))
+                .isTrue();
+        assertThat(TestColumns.isVectorized(orders, ScannedColumns.of(orders), length))
                 .isFalse();
     }
 
