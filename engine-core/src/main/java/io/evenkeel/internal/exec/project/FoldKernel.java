@@ -152,7 +152,7 @@ final class FoldKernel implements VectorProgram.Step {
         while (active > 0) {
             elements += active;
             NotVectorizableException.unless(++rounds <= FREE_ROUNDS + elements / MIN_ELEMENTS_PER_ROUND);
-            state = function.compute(inputs(all.columns()), active, FunctionResources.ALL_ROWS, active);
+            state = function.compute(inputs(all.columns()), active, resources.allRows, active);
             if (state == null) {
                 throw new NotVectorizableException();
             }
@@ -171,7 +171,7 @@ final class FoldKernel implements VectorProgram.Step {
 
     /** Starts all lists, and returns how many have elements. */
     private int start(Dictionary offsets, long[] ids, int count) {
-        System.arraycopy(FunctionResources.ALL_ROWS, 0, rows, 0, count);
+        System.arraycopy(resources.allRows, 0, rows, 0, count);
         System.arraycopy(program.positions(), 0, positions, 0, count);
         active = count;
         int found = 0;

@@ -3,11 +3,11 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Positions;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** What the programs of one {@link VectorizedFunction} share, and the limit of their memory. Confined to the task's thread. */
 final class FunctionResources {
@@ -17,9 +17,6 @@ final class FunctionResources {
     /** The table and the results of a memo count as this many registers, unless it covers a large lookup table. */
     private static final int MEMO_REGISTERS = 24;
 
-    /** The positions of a full batch; must not be modified. */
-    static final int[] ALL_ROWS = IntStream.range(0, Batch.MAX_ROWS).toArray();
-
     /** Receives the constant strings. */
     final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
 
@@ -28,17 +25,23 @@ final class FunctionResources {
 
     final DeclinedRows declined = new DeclinedRows();
 
+    /** The positions of a full batch; must not be modified. */
+    final int[] allRows;
+
     private BitSet distinct = new BitSet();
 
     /** The memory so far, which includes that of nested functions. */
     private final long[] words;
 
     FunctionResources() {
+        this.allRows = new int[Batch.MAX_ROWS];
         this.words = new long[1];
+        Positions.ascend(0, allRows.length, allRows);
     }
 
     /** Creates the resources of a function within another one, such as the step of a fold. */
     FunctionResources(FunctionResources outer) {
+        this.allRows = outer.allRows;
         this.words = outer.words;
     }
 

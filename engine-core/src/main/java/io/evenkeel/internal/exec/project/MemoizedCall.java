@@ -102,8 +102,9 @@ final class MemoizedCall {
     private RowForm addSteps(ExpressionCompiler compiler, int expectedInputs) {
         MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
         memo.expectValues(expectedInputs);
+        int[] allRows = compiler.resources.allRows;
         int first = compiler.program.add((registers, count) -> {
-            Vector[] found = memo.compute(registers, count, FunctionResources.ALL_ROWS, count);
+            Vector[] found = memo.compute(registers, count, allRows, count);
             if (found == null) {
                 throw new NotVectorizableException();
             }

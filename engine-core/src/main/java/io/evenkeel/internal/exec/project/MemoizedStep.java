@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class MemoizedStep implements VectorProgram.Step {
     private final ColumnFunction kernel;
     private final DeclinedRows declined;
+    private final int[] allRows;
     private @Nullable MemoizedColumns memo;
 
     private MemoizedStep(@Nullable MemoizedColumns memo, ColumnFunction kernel, FunctionResources resources) {
         this.kernel = kernel;
         this.declined = resources.declined;
+        this.allRows = resources.allRows;
         this.memo = memo;
     }
 
@@ -37,12 +39,12 @@ final class MemoizedStep implements VectorProgram.Step {
     @Override
     public Vector run(Vector[] registers, int count) {
         long version = declined.version();
-        Vector[] known = memo == null ? null : memo.compute(registers, count, FunctionResources.ALL_ROWS, count);
+        Vector[] known = memo == null ? null : memo.compute(registers, count, allRows, count);
         // The memo would return the placeholder of a declined row for all equal ones.
         if (known != null && declined.version() == version) {
             return known[0];
         }
         memo = null;
-        return Objects.requireNonNull(kernel.compute(registers, count, FunctionResources.ALL_ROWS, count))[0];
+        return Objects.requireNonNull(kernel.compute(registers, count, allRows, count))[0];
     }
 }

@@ -117,7 +117,7 @@ public final class UnnestedRows {
                             ? into -> into.pick(elements.parentColumn(rows, number), elements.parents, 0, size)
                             : into -> elements.load(number - width, into));
         }
-        Vector[] columns = function.compute(pairs, size, FunctionResources.ALL_ROWS, size);
+        Vector[] columns = function.compute(pairs, size, function.resources.allRows, size);
         if (calls != null) {
             calls.finish(columns != null);
         }
