@@ -80,6 +80,17 @@ final class ExpressionBuilder {
         return List.copyOf(roots);
     }
 
+    /** Returns whether one of these reads a string of the input. */
+    boolean readsStrings() {
+        return roots.stream().anyMatch(ExpressionBuilder::readsString);
+    }
+
+    private static boolean readsString(Value value) {
+        return value instanceof Expression expression
+                ? expression.operands().stream().anyMatch(ExpressionBuilder::readsString)
+                : value instanceof Value.Input && value.type() == String.class;
+    }
+
     /** Declares that an expression fails only if another one does. */
     void removeRoot(Expression expression) {
         roots.remove(expression);

@@ -115,8 +115,7 @@ final class ListTraversal {
     /** Returns the result that {@link Traversed} describes; null if the function returned something else. */
     @Nullable
     Value outcome(Value returned) {
-        if (maxResults() > 1
-                && Objects.requireNonNull(path.expressions).roots().stream().anyMatch(ListTraversal::readsString)) {
+        if (maxResults() > 1 && Objects.requireNonNull(path.expressions).readsStrings()) {
             return null; // slower than one call if it is repeated for each result
         }
         Value result = resultForElement(returned);
@@ -125,12 +124,6 @@ final class ListTraversal {
                 : split == Special.NULL
                         ? split
                         : new Value.Struct(Pair.class, List.of(split, new Value.Constant(span, int.class)));
-    }
-
-    private static boolean readsString(Value value) {
-        return value instanceof Value.Expression expression
-                ? expression.operands().stream().anyMatch(ListTraversal::readsString)
-                : value instanceof Input && value.type() == String.class;
     }
 
     private int maxResults() {
