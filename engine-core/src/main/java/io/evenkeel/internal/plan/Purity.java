@@ -87,7 +87,8 @@ public final class Purity {
      */
     public static boolean hasPureFunctions(PlanNode node, @Nullable InputShape rows) {
         if (node instanceof PipeNode pipe) {
-            return isPureOperator(pipe.operator(), rows);
+            boolean readsWindow = ReduceNode.operatorOf(pipe.input()).orElse(null) instanceof ReduceOperator.Window;
+            return isPureOperator(pipe.operator(), readsWindow ? WindowOutput.ROW : rows);
         } else if (node instanceof ExchangeNode exchange) {
             return hasPureKeyAndValue(exchange, rows)
                     && exchange.combiner().map(Purity::isPureCombiner).orElse(true);

@@ -273,7 +273,8 @@ final class AuxiliaryStages {
                 name,
                 output,
                 reducers,
-                List.of());
+                List.of(),
+                false);
     }
 
     private void add(PlannedStage stage, List<?> owners) {

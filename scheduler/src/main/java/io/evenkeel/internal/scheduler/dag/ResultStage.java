@@ -14,7 +14,8 @@ public record ResultStage(
         List<ReadSite> reads,
         Determinism determinism,
         String name,
-        List<Long> splitSizes)
+        List<Long> splitSizes,
+        boolean overlapsLastWave)
         implements StageSpec {
 
     /** Rejects a negative count. */
@@ -29,7 +30,7 @@ public record ResultStage(
 
     /** A stage whose reads are not to be changed. */
     public ResultStage(StageId id, int tasks, List<ShuffleId> inputs, Determinism determinism, String name) {
-        this(id, tasks, inputs, List.of(), determinism, name, List.of());
+        this(id, tasks, inputs, List.of(), determinism, name, List.of(), false);
     }
 
     @Override

@@ -23,7 +23,8 @@ public record ShuffleMapStage(
         String name,
         ShuffleId output,
         int reducers,
-        List<Long> splitSizes)
+        List<Long> splitSizes,
+        boolean overlapsLastWave)
         implements StageSpec {
 
     /** Rejects negative counts and a stage that reads what it writes. */
@@ -48,7 +49,7 @@ public record ShuffleMapStage(
             String name,
             ShuffleId output,
             int reducers) {
-        this(id, tasks, inputs, List.of(), determinism, name, output, reducers, List.of());
+        this(id, tasks, inputs, List.of(), determinism, name, output, reducers, List.of(), false);
     }
 
     @Override

@@ -44,7 +44,8 @@ final class Workload {
                     "map",
                     new ShuffleId(shuffle),
                     1 + random.nextInt(12),
-                    List.of());
+                    List.of(),
+                    false);
             workload.slots += AdaptedReads.tasks(stage);
             workload.shuffles.add(stage);
         }
@@ -91,7 +92,8 @@ final class Workload {
                 from > 0 ? List.of() : AdaptedReads.someSites(random, inputs, tasks, unordered()),
                 someDeterminism(random),
                 "result",
-                List.of());
+                List.of(),
+                false);
         TreeMap<ShuffleId, ShuffleMapStage> producers = new TreeMap<>();
         inputs.forEach(input -> addProducers(input, producers));
         List<PartitionIndex> partitions =
