@@ -68,7 +68,7 @@ final class LimitedGroups implements BatchSource {
     /** Null once the candidates have been returned. */
     private @Nullable BatchSource secondPass;
 
-    /** The form of the last rows, which such rows may be dropped, and the columns of their sort keys. */
+    /** The form of the last rows, which such rows may be dropped, and the columns that their first sort field needs. */
     private @Nullable RecordLoops form;
 
     private @Nullable Function<ColumnRows, IntPredicate> droppable;
@@ -123,7 +123,7 @@ final class LimitedGroups implements BatchSource {
         if (rows.records() != form) {
             form = rows.records();
             droppable = limit.droppable(form);
-            keyColumns = form.reads().components(order.key());
+            keyColumns = form.reads().components(order.firstField());
         }
         if (droppable != null) {
             IntPredicate mayDrop = droppable.apply(rows);

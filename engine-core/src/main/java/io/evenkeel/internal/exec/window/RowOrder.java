@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,14 @@ public record RowOrder(
     @Nullable
     Object keyOf(@Nullable Object row) throws Exception {
         return comparator == null ? null : key.apply(row);
+    }
+
+    /** Returns the function from a row to the first field of its sort key. */
+    SerializableFunction<Object, Object> firstField() {
+        SerializableFunction<Object, Object> sortKey = key;
+        boolean isComposite =
+                comparator instanceof KeyOrder order && order.fields().size() > 1;
+        return isComposite ? row -> ((Pair<?, ?>) sortKey.apply(row)).key() : key;
     }
 
     int compare(@Nullable Object leftKey, @Nullable Object rightKey) {
