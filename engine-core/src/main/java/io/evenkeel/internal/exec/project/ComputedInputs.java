@@ -21,7 +21,8 @@ import java.util.Objects;
  * accumulators read them like columns of the source. Confined to the task's thread.
  */
 final class ComputedInputs {
-    private record Input(int index, FunctionEvaluator evaluator) {}
+    /** @param isPrimitive whether only primitives are computed, so that a loop of calls creates no objects either */
+    private record Input(int index, FunctionEvaluator evaluator, boolean isPrimitive) {}
 
     private final RecordLoops records;
     private final WorkPlan plan;
@@ -49,7 +50,7 @@ final class ComputedInputs {
             plan(columns.length);
         }
         for (Input input : inputs) {
-            columns = input.evaluator().evaluate(columns, rows.end(), into.positions, into.size, false);
+            columns = input.evaluator().evaluate(columns, rows.end(), into.positions, into.size, input.isPrimitive());
             if (columns == null) {
                 called.set(input.index());
                 width = -1;
@@ -80,9 +81,14 @@ final class ComputedInputs {
             ComputedColumns computed = arguments == null
                     ? null
                     : arguments.computed(function, next).orElse(null);
-            if (arguments != null && computed != null && VectorizedFunction.pays(arguments.form(), computed)) {
-                RecordLoops results = computed.rows();
-                inputs.add(new Input(index, new FunctionEvaluator(arguments, function, computed)));
+            if (arguments == null || computed == null) {
+                continue;
+            }
+            RecordLoops results = computed.rows();
+            boolean vectorizes = VectorizedFunction.pays(arguments.form(), computed);
+            // The accumulator would otherwise create the objects that the function only passes on.
+            if (vectorizes || results.form().createsObjects(results.form().columns())) {
+                inputs.add(new Input(index, new FunctionEvaluator(arguments, function, computed), !vectorizes));
                 late.put(
                         index,
                         new LateValues(

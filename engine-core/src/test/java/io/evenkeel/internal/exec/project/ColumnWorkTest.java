@@ -7,6 +7,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkPlan;
@@ -116,6 +117,26 @@ class ColumnWorkTest {
             assertThat(values.longs(0)[i]).isEqualTo(2 * number);
             assertThat(values.doubles(1)[i]).isEqualTo(number / 2.0);
             assertThat(values.value(2, i)).isEqualTo(number % 5 == 0 ? null : (Object) number);
+        }
+    }
+
+    @Test
+    void aValueOfComputedNumbersAndCopiedObjectsIsLeftInColumns() throws Exception {
+        SerializableFunction<Object, Object> value =
+                of(row -> new Row(row.number() > 7 ? row.number() / 3 : 1, row.word()));
+        ColumnRows rows = where(rows(), row -> ((Row) row).number() % 2 == 1);
+        RowWork work = new RowWork(
+                rows.steps(), SameValue.function(), value, List.of(new RowWork.Input(null, RowWork.Kind.LATE)));
+        RowValues values = new RowValues(work, 100);
+        ColumnWork.withoutKeys(rows, work).orElseThrow().run(rows, 0, 100, values);
+
+        LateValues late = values.late(0);
+        assertThat(late.copied()).isNotNull();
+        assertThat(values.size()).isEqualTo(50);
+        for (int i = 0; i < values.size(); i++) {
+            int number = 2 * i + 1;
+            assertThat(late.assembler().make(values.columns(), values.positions()[i]))
+                    .isEqualTo(value.apply(new Row(number, "w" + number % 10)));
         }
     }
 
