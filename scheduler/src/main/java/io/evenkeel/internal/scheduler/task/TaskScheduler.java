@@ -71,7 +71,7 @@ final class TaskScheduler {
             launchInTurns(stages);
         }
         stages.forEach(this::launch);
-        if (executors.free() == 0 && !settings.speculation()) {
+        if (executors.free() == 0 && executors.count() == 1 && !settings.speculation()) {
             overlapLastWave(stages);
         }
     }
