@@ -177,6 +177,7 @@ final class Calls {
     private @Nullable Value modelled(Method method, List<Value> arguments) {
         Value known = ComparatorCalls.call(method, arguments, values);
         known = known != null || traversal == null ? known : traversal.call(this, method, arguments);
+        known = known != null || findings.path == null ? known : findings.path.unrolled.call(this, method, arguments);
         if (known != null) {
             return known;
         }

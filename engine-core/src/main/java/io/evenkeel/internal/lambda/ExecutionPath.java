@@ -36,7 +36,7 @@ import org.objectweb.asm.tree.analysis.Frame;
  * One path through a function. On a path the interpreter tracks constants, and takes one side of each branch instead of
  * merging both. The {@link Decision} of a predicate is built by interpreting it once per path, each time with other
  * answers to its tests. A {@link Trace} is a single path, with the expressions that are computed on it. A path ends as
- * unknown at a loop, or at the first other instruction that may throw or have a side effect. Confined to one thread.
+ * unknown at a loop that is neither folded nor unrolled, or at the first other instruction that may throw or have a side effect. Confined to one thread.
  */
 final class ExecutionPath {
 
@@ -59,6 +59,7 @@ final class ExecutionPath {
 
     private final StreamFolds streams = new StreamFolds(this);
     final LoopFolds loops = new LoopFolds(this);
+    final UnrolledLoops unrolled = new UnrolledLoops(this);
 
     /** The start of the loop if the path is that of its body; otherwise null. */
     private @Nullable AbstractInsnNode loopHeader;
@@ -270,6 +271,7 @@ final class ExecutionPath {
     AbstractInsnNode jump(InsnList code, AbstractInsnNode from, AbstractInsnNode target) {
         endIf(code.indexOf(target) < code.indexOf(from)
                 && !target.equals(loopHeader)
+                && !unrolled.isInLoop()
                 && (traversal == null || !traversal.isInLoop()));
         return target;
     }
