@@ -95,7 +95,7 @@ final class BoundColumns {
         for (int component = 0; component < fields.components() && count > 0; component++) {
             count = read(component, into, count);
         }
-        into.added(count);
+        count = into.added(count);
         reach = Math.max(2 * count + 1, reach / 2);
         parser.leave(rows, count);
         return count;

@@ -7,6 +7,7 @@ import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.format.file.FileSplit;
 import io.evenkeel.internal.format.predicate.ConditionNode;
+import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.format.text.PrunedFiles;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
@@ -79,7 +80,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return mapper.rowClass().filter(rows -> !rows.checksDecimals()).map(RowClass::type);
+        return mapper.rowClass().filter(ScanLayout::canCheckDecimals).map(RowClass::type);
     }
 
     @Override

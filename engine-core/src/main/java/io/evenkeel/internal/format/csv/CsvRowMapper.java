@@ -39,7 +39,7 @@ public sealed interface CsvRowMapper<R> extends Serializable
 
     /** Returns the empty batch into which the rows are read; empty if they are read one by one. */
     default Optional<ScanBatch> newBatch() {
-        return rowClass().filter(rows -> !rows.checksDecimals()).flatMap(ScanBatch::of);
+        return rowClass().flatMap(ScanBatch::ofText);
     }
 
     /** Returns whether a name in a predicate refers to a {@code String} component. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The vectors that a reader fills with the components of its records, without creating the records. They are reused for
  * each batch. Confined to one thread.
  */
-public sealed class ScanBatch permits ConstructingBatch {
+public sealed class ScanBatch permits ConstructingBatch, RescalingBatch {
 
     /** The size of the first batch, which is read before it is known which columns are needed. */
     private static final int FIRST_ROWS = 1 << 10;
@@ -80,6 +80,15 @@ public sealed class ScanBatch permits ConstructingBatch {
     /** Works like {@link #of(Class)}, also for rows with a schema. */
     public static Optional<ScanBatch> of(RowClass rows) {
         return ScanLayout.of(rows).map(ScanBatch::new);
+    }
+
+    /** Works like {@link #of(RowClass)} for a text format, in which a decimal that does not fit its column makes a bad row. */
+    public static Optional<ScanBatch> ofText(RowClass rows) {
+        return ScanLayout.of(rows)
+                .filter(layout -> ScanLayout.canCheckDecimals(rows))
+                .map(layout -> rows.checksDecimals()
+                        ? new RescalingBatch(layout, rows.schema().orElseThrow())
+                        : new ScanBatch(layout));
     }
 
     /**
@@ -200,7 +209,7 @@ public sealed class ScanBatch permits ConstructingBatch {
     /**
      * Completes rows that were written for all wanted components. Values after them are ignored.
      *
-     * @return their number, or that of the rows before the first one with a {@link #rejection}
+     * @return their number, or that of the rows before the first one that is rejected
      */
     @CanIgnoreReturnValue
     public int added(int rows) {
@@ -220,7 +229,7 @@ public sealed class ScanBatch permits ConstructingBatch {
         return vectors.batchBytes() >= Batch.MAX_BYTES;
     }
 
-    /** Returns why a row could not be created. {@link #added} must have reported one. */
+    /** Returns why a row could not be created. {@link #added} of a {@link #constructing} batch must have reported one. */
     public RowCreationException rejection() {
         throw new IllegalStateException("no row has been rejected");
     }

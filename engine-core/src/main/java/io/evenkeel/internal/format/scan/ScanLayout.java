@@ -63,6 +63,11 @@ public record ScanLayout(
                         new Builder(rowClass.properties().size(), new HashSet<>()).row(rowClass, components));
     }
 
+    /** Returns whether a text scan can check the decimals of such rows in their vectors, which needs them to be split. */
+    public static boolean canCheckDecimals(RowClass rowClass) {
+        return !rowClass.checksDecimals() || rowClass.properties().size() <= MAX_SPLIT_PROPERTIES;
+    }
+
     /** Returns the layout of an array with the declared value of each property, from which any row class can be created. */
     static Optional<ScanLayout> ofValues(RowClass rowClass) {
         int count = rowClass.properties().size();
