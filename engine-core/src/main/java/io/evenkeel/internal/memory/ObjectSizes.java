@@ -1,5 +1,6 @@
 package io.evenkeel.internal.memory;
 
+import io.evenkeel.record.Schema;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
@@ -48,6 +49,21 @@ public final class ObjectSizes {
             return ClassShell.of(type);
         }
     };
+
+    private final boolean countsSchemas;
+
+    public ObjectSizes() {
+        this(true);
+    }
+
+    private ObjectSizes(boolean countsSchemas) {
+        this.countsSchemas = countsSchemas;
+    }
+
+    /** Returns the estimator for objects that will be decoded, after which equal schemas of {@code Row}s are one object. */
+    public static ObjectSizes ofDecoded() {
+        return new ObjectSizes(false);
+    }
 
     /** Returns the shallow size of a field or element of a type. */
     public static long ofField(Class<?> declared) {
@@ -124,7 +140,10 @@ public final class ObjectSizes {
         }
 
         private void later(@Nullable Object value, Sample sample) {
-            if (value == null || value instanceof Enum<?> || value instanceof Class<?>) {
+            if (value == null
+                    || value instanceof Enum<?>
+                    || value instanceof Class<?>
+                    || (!countsSchemas && value instanceof Schema)) {
                 return;
             }
             if (seen.put(value, Boolean.TRUE) == null) {

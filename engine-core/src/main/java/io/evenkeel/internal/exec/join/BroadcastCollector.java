@@ -31,8 +31,8 @@ public final class BroadcastCollector implements ColumnSink {
     private final int[] positions = new int[Batch.MAX_ROWS];
     private long rows;
 
-    private final RowSizes singleRows = new RowSizes(new ObjectSizes());
-    private final RowSizes sampledRows = new RowSizes(new ObjectSizes());
+    private final RowSizes singleRows = new RowSizes(ObjectSizes.ofDecoded());
+    private final RowSizes sampledRows = new RowSizes(ObjectSizes.ofDecoded());
 
     /** The serialised size of the batches: a lower bound, in case the sample has missed their large values. */
     private long batchBytes;
