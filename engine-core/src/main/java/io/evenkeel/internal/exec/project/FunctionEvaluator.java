@@ -3,10 +3,13 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,19 @@ final class FunctionEvaluator {
                 VectorizedFunction vectorized = VectorizedFunction.of(
                         records.form(), function, computed.rows().form(), computed.firstColumn());
                 vectorized.fallBackTo(this::call);
-                shortcuts.add(vectorized);
+                if (computed.areNumbers() && readsDecimals(records.form(), computed.used())) {
+                    shortcuts.addFirst(vectorized);
+                } else {
+                    shortcuts.add(vectorized);
+                }
             }
         }
+    }
+
+    /** Arithmetic on decimals costs less than looking its results up, and few of its inputs repeat. */
+    private static boolean readsDecimals(RowForm form, BitSet used) {
+        Class<?>[] types = form.types();
+        return used.stream().anyMatch(column -> types[column] == BigDecimal.class);
     }
 
     /**
