@@ -12,7 +12,6 @@ import io.evenkeel.internal.optimizer.Materializations;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.record.PairColumns;
-import io.evenkeel.internal.record.RecordConverter;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowProducer;
 import io.evenkeel.internal.record.TableLayout;
@@ -63,8 +62,8 @@ final class RowConversions {
     }
 
     static <R> Dataset<R> toRecords(Dataset<?> rows, Class<R> type, CallSite site) {
-        RecordConverter<R> converter = new RecordConverter<>(type);
-        return mapped(rows, site, row -> converter.apply(Row.from(row)));
+        RowClass.of(type).requireCreatable();
+        return mapped(rows, site, row -> Row.from(row).to(type));
     }
 
     /** Returns the same rows for a job that runs now and for later ones, so that impure functions run once per row. */
@@ -105,7 +104,12 @@ final class RowConversions {
 
         @Override
         public Optional<RowForm> project(RowForm rows) {
-            return TableProjection.of(rows, layout == null ? TableLayout.byName(schema) : layout, schema);
+            return TableProjection.of(rows, columns(), schema);
+        }
+
+        @Override
+        public TableLayout columns() {
+            return layout == null ? TableLayout.byName(schema) : layout;
         }
 
         private List<?> values(@Nullable Object value) {

@@ -8,13 +8,17 @@ import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.RowExpressions;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -128,8 +132,7 @@ final class Projection {
         if (value instanceof Value.Selected some) {
             return layout(some.value(), declared).only(some.read());
         }
-        RowForm changed =
-                value instanceof Value.ChangedRow || value instanceof Value.NarrowedRow ? rowLayout(value) : null;
+        RowForm changed = value instanceof Value.Input ? null : rowLayout(value);
         if (changed != null && fits(changed, declared)) {
 
             return changed;
@@ -159,27 +162,33 @@ final class Projection {
         List<Value> others = choice.alternatives().stream()
                 .filter(value -> value != Value.Special.NULL)
                 .toList();
-        Value only = others.get(0);
-        if (others.size() > 1 || !declared.isAssignableFrom(only.type())) {
+        Value present = others.size() == 1 ? others.get(0) : new Value.Choice(new LinkedHashSet<>(others));
+        if (others.size() == choice.alternatives().size() || !declared.isAssignableFrom(present.type())) {
             return null;
         }
-        return only instanceof Value.Struct || isNewBean(only)
-                ? layout(only, declared)
-                : only instanceof Value.NarrowedRow ? rowLayout(only) : null;
+        return present instanceof Value.Struct || isNewBean(present)
+                ? layout(present, declared)
+                : present instanceof Value.Input ? null : rowLayout(present);
     }
 
-    /** Returns the layout of a {@code Row} of the input after some changes; null if its schema is unknown, or a change fails. */
+    /** Returns the layout of a {@code Row} that is not null; null if its schema is unknown, or a change fails. */
     private RowForm.@Nullable Elements rowLayout(Value value) {
         if (value instanceof Value.NarrowedRow some) {
             return narrowed(rowLayout(some.row()), some);
+        } else if (value instanceof Value.Choice choice) {
+            return chosen(choice);
+        } else if (value instanceof Value.Input input) {
+            RowForm form = rows.find(input);
+            form = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
+            return form instanceof RowForm.Elements row ? row : null;
         }
         if (!(value instanceof Value.ChangedRow change)) {
-            return value instanceof Value.Input input && rows.find(input) instanceof RowForm.Elements row ? row : null;
+            return value.equals(RowExpressions.EMPTY) ? new RowForm.Elements(Row.class, List.of(), Schema.of()) : null;
         }
         RowForm.Elements before = rowLayout(change.row());
         Schema schema = before == null || before.schema() == null
                 ? null
-                : change.schema(before.schema()).orElse(null);
+                : RowExpressions.schemaAfter(change, before.schema()).orElse(null);
         if (before == null || schema == null) {
             return null;
         }
@@ -195,9 +204,45 @@ final class Projection {
         return new RowForm.Elements(before.type(), parts.subList(0, schema.size()), schema);
     }
 
+    /**
+     * Returns the layout of one of several rows with the same schema. The columns in which they differ are computed. There must be one,
+     * so that the computation fails if the row turns out to be null.
+     */
+    private RowForm.@Nullable Elements chosen(Value.Choice choice) {
+        List<RowForm.Elements> layouts = new ArrayList<>();
+        Schema schema = null;
+        for (Value alternative : choice.alternatives()) {
+            RowForm.Elements row = rowLayout(alternative);
+            if (row == null || row.schema() == null || (schema != null && !schema.equals(row.schema()))) {
+                return null;
+            }
+            schema = row.schema();
+            layouts.add(row);
+        }
+        List<RowForm> parts = new ArrayList<>();
+        for (Schema.Column column : Objects.requireNonNull(schema).columns()) {
+            int index = parts.size();
+            RowForm first = layouts.get(0).parts().get(index);
+            boolean isShared = !isComputed(first)
+                    && layouts.stream().allMatch(row -> row.parts().get(index).equals(first));
+            parts.add(isShared ? first : new Column(COMPUTED, column.type().javaClass()));
+            if (!isShared) {
+                computes = true;
+                computedFrom =
+                        computedFrom.and(choice.reads(PartsRead.of(PartsRead.column(column.name()), PartsRead.ALL)));
+            }
+        }
+        return parts.stream().anyMatch(Projection::isComputed) ? new RowForm.Elements(Row.class, parts, schema) : null;
+    }
+
+    private static boolean isComputed(RowForm form) {
+        return form instanceof Column column && column.number() == COMPUTED;
+    }
+
     private static RowForm.@Nullable Elements narrowed(RowForm.@Nullable Elements row, Value.NarrowedRow some) {
         Schema before = row == null ? null : row.schema();
-        Schema after = before == null ? null : some.schema(before).orElse(null);
+        Schema after =
+                before == null ? null : RowExpressions.schemaAfter(some, before).orElse(null);
         if (row == null || before == null || after == null || after.size() == 0) {
             return null;
         }

@@ -48,22 +48,11 @@ public final class RowColumns {
                         BigInteger.TEN.pow(digits).longValueExact()));
             } else if (!(part instanceof RowForm.Unread
                     || SchemaRowCode.hasType(part, type)
-                    || (present instanceof RowForm.Elements nested
-                            && type.fields().equals(Optional.ofNullable(nested.schema())))
-                    || (present instanceof RowForm.Column && isReadAsDeclared(type)))) {
+                    || (present instanceof RowForm.Column && SchemaRowCode.isReadAsDeclared(type)))) {
                 return Optional.empty();
             }
         }
         return Optional.of(new RowColumns(decimals));
-    }
-
-    /** Readers and codecs create nested rows with their schema, and list elements with their class. */
-    private static boolean isReadAsDeclared(ColumnType type) {
-        if (type.javaClass() == List.class) {
-            ColumnType element = type.arguments().get(0);
-            return SchemaRowCode.isPlain(element) || isReadAsDeclared(element);
-        }
-        return type.javaClass() == Row.class;
     }
 
     /** Returns whether the rows at some positions need no conversion. */

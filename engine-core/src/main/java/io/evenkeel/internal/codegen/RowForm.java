@@ -9,6 +9,7 @@ import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -326,7 +327,9 @@ public sealed interface RowForm extends InputShape {
         @Override
         public @Nullable RowForm part(String accessor) {
             Schema columns = schema;
-            if (columns != null) {
+            if (columns != null && accessor.equals(PartsRead.exactClass(Row.class))) {
+                return new Unread();
+            } else if (columns != null) {
                 return PartsRead.columnOf(accessor)
                         .filter(columns::has)
                         .map(name -> parts.get(columns.indexOf(name)))
@@ -389,6 +392,11 @@ public sealed interface RowForm extends InputShape {
         @Override
         public boolean hasTypedColumn(String name) {
             return form.hasTypedColumn(name);
+        }
+
+        @Override
+        public @Nullable Schema schema() {
+            return form.schema();
         }
 
         @Override

@@ -13,6 +13,7 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -100,11 +101,25 @@ public final class SchemaRowCode {
 
     /** Returns whether a row takes the values of a form unchanged. */
     static boolean hasType(RowForm values, ColumnType type) {
-        return Primitives.box(values.valueType()) == type.javaClass() && isPlain(type);
+        if (type.javaClass() == Row.class) {
+            return type.fields().equals(Optional.ofNullable(values.schema()));
+        }
+        return type.javaClass() == List.class
+                ? values.elementType() == type.arguments().get(0).javaClass() && isReadAsDeclared(type)
+                : Primitives.box(values.valueType()) == type.javaClass() && isPlain(type);
+    }
+
+    /** Readers and codecs create nested rows with their schema, and list elements with their class. */
+    static boolean isReadAsDeclared(ColumnType type) {
+        if (type.javaClass() == List.class) {
+            ColumnType element = type.arguments().get(0);
+            return isPlain(element) || isReadAsDeclared(element);
+        }
+        return type.javaClass() == Row.class;
     }
 
     /** Returns whether a column holds any value of its class unchanged. */
-    static boolean isPlain(ColumnType type) {
+    private static boolean isPlain(ColumnType type) {
         return ConstantClasses.isValue(type.javaClass()) && type.precision() == 0;
     }
 

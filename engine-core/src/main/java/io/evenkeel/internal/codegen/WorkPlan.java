@@ -104,8 +104,8 @@ public record WorkPlan(
     }
 
     /**
-     * Returns whether an input is a number that a pure function computes from strings or scanned lists. The JIT
-     * eliminates most other objects.
+     * Returns whether an input is a number that a pure function computes from strings, scanned lists or a {@code Row}. The
+     * JIT eliminates most other objects.
      */
     private static boolean isNumberOfObjects(RecordLoops records, Input input, Reads values, Reads read) {
         BitSet columns = read.components();
@@ -117,7 +117,12 @@ public record WorkPlan(
                 && read.isPure()
                 && columns != null
                 && (columns.stream().anyMatch(column -> types[column] == String.class)
-                        || records.form().hasScannedList(columns));
+                        || records.form().hasScannedList(columns)
+                        || isRow(values));
+    }
+
+    private static boolean isRow(Reads values) {
+        return values.part() != null && values.part().schema() != null;
     }
 
     /** Returns the sums that share one loop, by index. One or two take less time in the loops that all programs share. */
@@ -131,7 +136,7 @@ public record WorkPlan(
             }
         }
         Map<Integer, LateValues> late = new HashMap<>();
-        if (sums.size() > 2) {
+        if (sums.size() > 2 && !isRow(values)) {
             BitSet read = RowWork.componentsRead(records.reads(), work.value(), List.copyOf(sums.values()));
             RowAssembler assembler = read == null ? records.assembler() : records.assembler(read);
             sums.forEach((i, sum) ->

@@ -195,6 +195,7 @@ final class Calls {
 
     private Value lambda(SerializedLambda lambda, Class<?> context, List<Value> passed) {
         LambdaTarget target = LambdaTarget.of(lambda, context);
+        findings.calls(lambda);
         List<Value> captured = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
             captured.add(findings.captured(lambda.getCapturedArg(i), target.operand(i)));
@@ -308,6 +309,7 @@ final class Calls {
         Value modelled = accumulators.call(this, target, arguments);
         modelled = modelled != null ? modelled : modelled(target, arguments);
         modelled = modelled != null ? modelled : jdk.ofEnum(target, arguments);
+        modelled = modelled != null ? modelled : RowConversionCalls.call(this, target, arguments);
         if (modelled != null) {
             return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {

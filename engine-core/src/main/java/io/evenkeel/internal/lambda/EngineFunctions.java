@@ -6,7 +6,6 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
-import io.evenkeel.record.Row;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -37,8 +36,8 @@ final class EngineFunctions {
             findings.branches();
             return Optional.of(values.merge(argument, Special.NULL));
         }
-        if (function instanceof Reflective) {
-            return Optional.of(findings.unknown("reads rows by reflection", List.of(argument), Row.class));
+        if (function instanceof Reflective conversion) {
+            return Optional.of(RowConversionCalls.toRow(conversion, argument, findings, values));
         }
         if (function instanceof StateFunction state) {
             if (state.isTraced()

@@ -10,6 +10,7 @@ import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Struct;
 import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Schema;
 import java.io.Externalizable;
 import java.io.Serializable;
 import java.lang.reflect.Field;
@@ -119,11 +120,14 @@ final class Fields {
             }
             return comparator != null && constant != Special.NULL ? comparator : constant;
         } else if (field != null && field.getDeclaringClass() == ColumnType.class && type == ColumnType.class) {
-            return columnType(field);
+            return valueOf(field);
         }
         findings.mayThrow(); // the class may fail to initialise
         if (field == null || !Modifier.isFinal(field.getModifiers())) {
             findings.impure("reads the mutable static field " + access.name);
+        } else if ((type == Schema.class || type == ColumnType.class)
+                && findings.isLambdaCreator(field.getDeclaringClass())) {
+            return valueOf(field);
         } else if (EnumOperations.isSwitchTable(field)) {
             return new Instance(type, true);
         } else if (ConstantFields.isReadOnlyArray(field)) {
@@ -137,11 +141,13 @@ final class Fields {
         return comparator != null ? comparator : new Computed(type);
     }
 
-    private static Value columnType(Field constant) {
+    /** Returns the value of a constant. It is unknown while the initialiser of its class is still running. */
+    private static Value valueOf(Field constant) {
         try {
-            return new Captured(constant.get(null));
+            Object value = constant.trySetAccessible() ? constant.get(null) : null;
+            return value == null ? new Computed(constant.getType()) : new Captured(value);
         } catch (IllegalAccessException e) {
-            return new Computed(ColumnType.class);
+            return new Computed(constant.getType());
         }
     }
 

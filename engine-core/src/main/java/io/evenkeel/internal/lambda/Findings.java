@@ -6,12 +6,14 @@ import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.record.Primitives;
+import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 
 /**
  * Collects what one analysis finds: the parts of the input that are read, side effects and possible exceptions. Findings
@@ -42,6 +44,9 @@ final class Findings {
 
     /** The columns that the strings in all local arrays name; everything once a string is not a constant. */
     private PartsRead storedNames = PartsRead.NOTHING;
+
+    /** The internal names of the classes that have created the lambdas so far. */
+    private final Set<String> lambdaCreators = new HashSet<>();
 
     /** Null unless harmless side effects are tolerated. */
     final @Nullable HarmlessCalls harmless;
@@ -131,6 +136,16 @@ final class Findings {
                 impurity == null,
                 mayThrow,
                 branches);
+    }
+
+    /** Records a call of an existing lambda. */
+    void calls(SerializedLambda lambda) {
+        lambdaCreators.add(lambda.getCapturingClass());
+    }
+
+    /** Returns whether a class has created such a lambda, so that reading its constants runs no initialiser. */
+    boolean isLambdaCreator(Class<?> type) {
+        return lambdaCreators.contains(Type.getInternalName(type));
     }
 
     /** Records that the whole content of a value matters. */
@@ -263,7 +278,10 @@ final class Findings {
             }
             return path == null || shape == null || path.holds(new Decision.IsNull(shape));
         }
-        return value instanceof Computed || value instanceof Choice || value instanceof Special;
+        return value instanceof Computed
+                || value instanceof Value.ColumnValue
+                || value instanceof Choice
+                || value instanceof Special;
     }
 
     /** Returns a reference to a part of the input with the most specific type that is known for it. */

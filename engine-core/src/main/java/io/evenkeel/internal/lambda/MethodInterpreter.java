@@ -2,11 +2,13 @@ package io.evenkeel.internal.lambda;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Instance;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Unconstructed;
 import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.record.Row;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -271,7 +273,8 @@ final class MethodInterpreter extends Interpreter<Value> {
             findings.unknown("loads a dynamic constant", List.of(), void.class);
             return computed(Type.getType(dynamic.getDescriptor()));
         }
-        if (constant instanceof Type literal && literal.getDescriptor().startsWith("Ljava/")) {
+        if (constant instanceof Type literal
+                && (literal.getDescriptor().startsWith("Ljava/") || literal.equals(Type.getType(Row.class)))) {
             return new Value.Captured(ClassFiles.load(literal, owner));
         } else if (constant instanceof Type || constant instanceof Handle) {
             return Computed.UNKNOWN;
@@ -303,7 +306,7 @@ final class MethodInterpreter extends Interpreter<Value> {
             case Opcodes.GETFIELD -> fields.get(value, (FieldInsnNode) next, owner);
             case Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.INSTANCEOF -> {
                 findings.inspect(value);
-                yield new Computed(int.class);
+                yield next instanceof TypeInsnNode test ? isInstance(value, test) : new Computed(int.class);
             }
             case Opcodes.NEWARRAY -> array(ARRAYS.get(((IntInsnNode) next).operand - Opcodes.T_BOOLEAN), value);
             case Opcodes.ANEWARRAY -> {
@@ -323,6 +326,18 @@ final class MethodInterpreter extends Interpreter<Value> {
             case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> effect("takes a lock", value);
             default -> values.compute(Primitives.onStack(value.type()), value); // negation, increment, branches
         };
+    }
+
+    /** In a trace, {@code instanceof} is a constant for a number, a string or another value of an exact class. */
+    private Value isInstance(Value value, TypeInsnNode test) {
+        ExecutionPath path = findings.path;
+        if (path == null
+                || path.expressions == null
+                || !(value == Special.NULL || ConstantClasses.isValue(value.type()))) {
+            return new Computed(int.class);
+        }
+        boolean holds = ClassFiles.load(test.desc, owner).isAssignableFrom(value.type()) && !path.isNull(value);
+        return new Value.Constant(holds ? 1 : 0, int.class);
     }
 
     private Value array(Class<?> type, Value length) {
@@ -417,7 +432,10 @@ final class MethodInterpreter extends Interpreter<Value> {
         }
         findings.mayThrow();
         findings.stores(element);
-        return JdkCalls.isLocalContainer(array) && (JdkCalls.isInert(element) || JdkCalls.isRecordArray(array))
+        return JdkCalls.isLocalContainer(array)
+                        && (JdkCalls.isInert(element)
+                                || RowCalls.isColumnValue(element)
+                                || JdkCalls.isRecordArray(array))
                 ? values.compute(void.class, index, element)
                 : effect("writes to an array", array, index, element);
     }

@@ -63,7 +63,7 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
         return ACCESSORS.get(record);
     }
 
-    /** Returns the accessor of an empty part that only beans of exactly this class have. Any other value is then read whole. */
+    /** Returns the accessor of an empty part that only beans or {@code Row}s of exactly this class have. Any other value is then read whole. */
     public static String exactClass(Class<?> bean) {
         return "class " + bean.getName();
     }

@@ -66,7 +66,9 @@ final class PrintedValues {
     static boolean showsIdentity(Value value) {
         return value instanceof Choice choice
                 ? choice.alternatives().stream().anyMatch(PrintedValues::showsIdentity)
-                : value.type().isArray() || value.equals(JdkCalls.STANDARD_CONSTANT);
+                : value.type().isArray()
+                        || value instanceof Value.ColumnValue
+                        || value.equals(JdkCalls.STANDARD_CONSTANT);
     }
 
     /** Returns whether the string of a value may contain those of its elements. */

@@ -1,14 +1,12 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ConstantClasses;
-import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.reflect.Method;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +35,8 @@ final class RowCalls {
 
     /** Interprets a call whose target is a method of one of these classes. */
     static Value call(Method method, List<Value> arguments, Findings findings, ValueOperations values) {
-        Value column = isGetter(method) ? typedColumn(method, arguments, findings, values) : null;
+        ColumnCasts casts = new ColumnCasts(findings, values);
+        Value column = isGetter(method) ? typedColumn(method, arguments, findings, casts) : null;
         if (column != null) {
             return column;
         } else if (arguments.size() == 2 && arguments.get(1) instanceof Value.Names literal) {
@@ -58,62 +57,62 @@ final class RowCalls {
         Value.ChangedRow changed =
                 method.getDeclaringClass() == Row.class ? changedRow(method.getName(), arguments) : null;
         if (changed != null) {
-            return values.bounded(changed(changed, arguments, findings));
+            return values.bounded(changed(changed, arguments, findings, casts));
+        }
+        Schema schema =
+                method.getDeclaringClass() == Row.class && method.getName().equals("of")
+                        ? constant(arguments.get(0), Schema.class)
+                        : null;
+        if (schema != null && schema.size() > 0) {
+            return values.bounded(created(schema, arguments.get(1), findings, casts));
         }
         findings.mayThrow();
         boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
-        return values.compute(
-                resultType(method, arguments),
-                arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
+        arguments.subList(isNarrow ? 1 : 0, arguments.size()).forEach(findings::consume);
+        return method.getDeclaringClass() == Row.class && method.getName().equals("get") && !namesClass(method)
+                ? new Value.ColumnValue()
+                : casts.unknown(resultType(method, arguments));
     }
 
-    /** Returns the schema of a row of the input after any changes; empty if it is not known. */
     private static Optional<Schema> schemaOf(Value row, Findings findings) {
-        if (row instanceof Value.ChangedRow change) {
-            return schemaOf(change.row(), findings).flatMap(change::schema);
-        } else if (row instanceof Value.NarrowedRow some) {
-            return schemaOf(some.row(), findings).flatMap(some::schema);
+        return RowExpressions.schemaOf(row, findings::shapeOf);
+    }
+
+    /** Returns the result of {@code Row.of}. Only a trace knows the elements of its array. */
+    private static Value created(Schema schema, Value array, Findings findings, ColumnCasts casts) {
+        ExpressionBuilder expressions = findings.expressions();
+        List<Value> elements = expressions == null ? List.of() : expressions.formats.takeElements(array);
+        if (elements.size() != schema.size()) {
+            findings.consume(array);
+            findings.mayThrow();
         }
-        return Optional.ofNullable(row instanceof Input input ? findings.shapeOf(input) : null)
-                .map(InputShape::schema);
+        Value row = RowExpressions.EMPTY;
+        for (int i = 0; i < schema.size(); i++) {
+            Schema.Column column = schema.column(i);
+            Value value = i < elements.size() ? casts.toColumn(elements.get(i), column.type()) : null;
+            if (value == null) {
+                findings.mayThrow();
+            }
+            row = new Value.ChangedRow(row, column.name(), null, new Value.Captured(column.type()), value);
+        }
+        return row;
     }
 
     /** Records the effects of a change. With a known schema, neither renaming a column nor copying one of its type can fail. */
-    private static Value changed(Value.ChangedRow change, List<Value> arguments, Findings findings) {
+    private static Value changed(Value.ChangedRow change, List<Value> arguments, Findings findings, ColumnCasts casts) {
         ColumnType type = schemaOf(change, findings)
                 .map(schema -> schema.typeOf(change.column()))
                 .orElse(null);
         if (type != null && change.former() != null) {
             return change;
         }
-        Value value = type == null ? null : unconverted(arguments.get(arguments.size() - 1), type, findings);
+        Value value = type == null ? null : casts.toColumn(arguments.get(arguments.size() - 1), type);
         if (value != null) {
             return new Value.ChangedRow(change.row(), change.column(), null, change.columnType(), value);
         }
         findings.mayThrow();
         arguments.subList(1, arguments.size()).forEach(findings::consume);
         return change;
-    }
-
-    /** Returns a value that a column of a type is known to take as it is; otherwise null. */
-    private static @Nullable Value unconverted(Value value, ColumnType type, Findings findings) {
-        ExpressionBuilder expressions = findings.expressions();
-        boolean isKnown = value instanceof Input input ? findings.shapeOf(input) != null : expressions != null;
-        if (isKnown && value == Special.NULL) {
-            return value;
-        } else if (!isKnown || value.type() != type.javaClass() || !ConstantClasses.isValue(value.type())) {
-            return null;
-        }
-        return type.precision() == 0 ? value : expressions == null ? null : typedDecimal(value, type, expressions);
-    }
-
-    private static @Nullable Value typedDecimal(Value value, ColumnType type, ExpressionBuilder expressions) {
-        return expressions.operator(
-                Value.Expression.TYPED_DECIMAL,
-                BigDecimal.class,
-                value,
-                new Value.Constant(type.precision(), int.class),
-                new Value.Constant(type.scale(), int.class));
     }
 
     /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */
@@ -132,34 +131,27 @@ final class RowCalls {
                 && method.getParameterTypes()[0] == String.class;
     }
 
-    /** Returns the result of a getter that neither converts its column nor can fail; otherwise null. */
+    /** Returns the result of a getter that cannot fail, or in a trace fails only with an expression; otherwise null. */
     private static @Nullable Value typedColumn(
-            Method method, List<Value> arguments, Findings findings, ValueOperations values) {
+            Method method, List<Value> arguments, Findings findings, ColumnCasts casts) {
         String name = constant(arguments.get(1), String.class);
-        if (name == null || !(arguments.get(0) instanceof Input row)) {
+        Value column = name == null ? null : casts.column(arguments.get(0), name);
+        if (column == null) {
             return null;
-        }
-        InputShape shape = findings.shapeOf(row);
-        if (shape == null) {
-            return null;
-        } else if (!shape.hasTypedColumn(name)) {
-            return resultType(method, arguments) == BigDecimal.class
-                            || (method.getReturnType() == Object.class && !namesClass(method))
-                    ? decimalColumn(row, shape.schema(), name, findings)
-                    : null;
-        }
-        Input column = findings.typed(row.part(PartsRead.column(name), Object.class));
-        if (method.getName().equals("isNull")) {
+        } else if (method.getName().equals("isNull")) {
             findings.inspect(column);
-            return findings.captured(findings.isNullable(column), boolean.class); // a constant only on a path
+            return findings.captured(findings.path != null && findings.path.isNull(column), boolean.class);
+        } else if (method.getReturnType().isPrimitive()) {
+            return casts.toPrimitive(column, method.getReturnType());
+        } else if (method.getParameterCount() == 1) {
+            return casts.toClass(column, method.getReturnType());
         }
-        boolean namesClass = namesClass(method);
-        Class<?> result = namesClass ? constant(arguments.get(2), Class.class) : method.getReturnType();
-        boolean isUnchanged = result != null
-                && (result.isPrimitive()
-                        ? !namesClass && column.type() == Primitives.box(result) && !findings.isNullable(column)
-                        : result.isAssignableFrom(column.type()));
-        return isUnchanged ? values.convert(column, method.getReturnType()) : null;
+        Class<?> named = constant(arguments.get(2), Class.class);
+        if (named != null && namesClass(method)) {
+            return casts.toClass(column, Primitives.box(named));
+        }
+        Class<?> elements = findings.elementType(column);
+        return elements != null && named != null && named.isAssignableFrom(elements) ? column : null;
     }
 
     /** Returns a class of the results of a call. */
@@ -170,19 +162,6 @@ final class RowCalls {
 
     private static boolean namesClass(Method method) {
         return isGetter(method) && method.getName().equals("get") && method.getParameterCount() == 2;
-    }
-
-    /** Returns in a trace the value of a column of decimals, provided that the row does not rescale it; otherwise null. */
-    private static @Nullable Value decimalColumn(Input row, @Nullable Schema schema, String name, Findings findings) {
-        ExpressionBuilder expressions = findings.expressions();
-        Input column = findings.typed(row.part(PartsRead.column(name), Object.class));
-        if (expressions == null
-                || schema == null
-                || column.type() != BigDecimal.class
-                || schema.typeOf(name).precision() == 0) {
-            return null;
-        }
-        return findings.isNullable(column) ? Special.NULL : typedDecimal(column, schema.typeOf(name), expressions);
     }
 
     /** Returns the result of {@code with} or {@code rename} for constant names; otherwise null. */
@@ -221,8 +200,17 @@ final class RowCalls {
         return parameter == Class.class
                 || JdkCalls.isImmutable(parameter)
                 || ConstantClasses.isRowOrSchema(parameter)
-                || JdkCalls.isImmutable(argument.type())
-                || argument == Special.NULL
-                || (parameter == String[].class && argument instanceof Value.Instance array && array.isLocal());
+                || isColumnValue(argument)
+                || (parameter.isArray() && argument instanceof Value.Instance array && JdkCalls.isInert(array));
+    }
+
+    /** Returns whether a row can take a value without calling code of the user. */
+    static boolean isColumnValue(Value value) {
+        return value instanceof Value.Choice choice
+                ? choice.alternatives().stream().allMatch(RowCalls::isColumnValue)
+                : value == Special.NULL
+                        || value instanceof Value.ColumnValue
+                        || JdkCalls.isImmutable(value.type())
+                        || value.type() == Row.class;
     }
 }

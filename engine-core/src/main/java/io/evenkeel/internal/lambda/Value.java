@@ -1,8 +1,6 @@
 package io.evenkeel.internal.lambda;
 
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
-import io.evenkeel.record.Schema;
 import java.lang.reflect.Method;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -48,6 +46,11 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         public Input {
             path = List.copyOf(path);
+        }
+
+        /** Returns a column of this {@code Row}, before any conversion to the type of that column. */
+        public Input column(String name) {
+            return part(PartsRead.column(name), Object.class);
         }
 
         Input part(String accessor, Class<?> partType) {
@@ -113,20 +116,6 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
             @Nullable Value columnType,
             @Nullable Value copied) implements Value {
 
-        /** Returns its schema, given that of the other row; empty if it is not known, or the call fails. */
-        public Optional<Schema> schema(Schema before) {
-            if (former != null) {
-                return before.has(former) && !before.has(column)
-                        ? Optional.of(before.rename(former, column))
-                        : Optional.empty();
-            } else if (columnType == null) {
-                return before.has(column) ? Optional.of(before) : Optional.empty();
-            }
-            return columnType instanceof Captured known && known.object() instanceof ColumnType type
-                    ? Optional.of(before.with(column, type))
-                    : Optional.empty();
-        }
-
         @Override
         public Class<?> type() {
             return Row.class;
@@ -168,14 +157,6 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         @Override
         public Class<?> type() {
             return Row.class;
-        }
-
-        /** Returns its schema, given that of the other row; empty if the call fails, or repeats a name. */
-        public Optional<Schema> schema(Schema before) {
-            String[] all = names.toArray(String[]::new);
-            return names.stream().filter(before::has).distinct().count() < all.length
-                    ? Optional.empty()
-                    : Optional.of(drops ? before.drop(all) : before.select(all));
         }
 
         @Override
@@ -355,6 +336,14 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         static final Computed UNKNOWN = new Computed(Object.class);
     }
 
+    /** The value of a column of unknown type: null, or an object whose methods run no code of the user. It already counts as read. */
+    record ColumnValue() implements Value {
+        @Override
+        public Class<?> type() {
+            return Object.class;
+        }
+    }
+
     /** A known primitive value, with 1 for true. Only on an {@link ExecutionPath}. */
     record Constant(Number number, Class<?> type) implements Value {}
 
@@ -435,7 +424,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** Joins any number of strings. */
         public static final String CONCAT = "concat";
 
-        /** Takes a decimal, a precision and a scale, and fails unless the decimal has that type. */
+        /** Takes a decimal, a precision and a scale, and converts the decimal to that type, or fails if it does not fit. */
         public static final String TYPED_DECIMAL = "typedDecimal";
 
         public Expression {

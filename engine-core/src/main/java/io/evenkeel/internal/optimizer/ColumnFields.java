@@ -8,6 +8,7 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.RowExpressions;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.record.ColumnType;
@@ -38,7 +39,7 @@ public final class ColumnFields {
         if (result instanceof Value.NarrowedRow some
                 && some.row() instanceof Value.Input row
                 && row.path().isEmpty()) {
-            return some.schema(schema).map(ColumnType::struct);
+            return RowExpressions.schemaAfter(some, schema).map(ColumnType::struct);
         }
         return result instanceof Value.Input column && column.path().size() == 1
                 ? PartsRead.columnOf(column.path().get(0)).map(schema::typeOf)

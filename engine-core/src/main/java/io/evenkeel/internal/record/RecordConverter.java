@@ -42,7 +42,7 @@ public final class RecordConverter<R> implements SerializableFunction<Row, R> {
     private record Binding(Schema source, RowClass rowClass, int[] columns, Class<?>[] unchanged) {}
 
     /** Rejects a class whose instances cannot be created. */
-    public RecordConverter(Class<R> type) {
+    private RecordConverter(Class<R> type) {
         RowClass.of(type).requireCreatable();
         this.type = type;
     }

@@ -65,7 +65,7 @@ final class DecimalKernels {
             case "D.movePointLeft(D,int)" -> movePoint(of, Long::sum);
             case "D.movePointRight(D,int)" -> movePoint(of, (scale, places) -> scale - places);
             case Expression.TYPED_DECIMAL + "(D,int,int)" ->
-                typed(operand(of.get(0)), (int) ExpressionCompiler.literal(of.get(1)), (int)
+                typed(of.get(0), (int) ExpressionCompiler.literal(of.get(1)), (int)
                         ExpressionCompiler.literal(of.get(2)));
             default -> null;
         };
@@ -93,10 +93,10 @@ final class DecimalKernels {
         return decimal(unscaled, scale);
     }
 
-    private Logical typed(Logical value, int precision, int scale) {
+    private Logical typed(Value decimal, int precision, int scale) {
+        Logical value = setScale(decimal, program.constant(scale), RoundingMode.UNNECESSARY);
         long max = WideDecimals.powerOfTen(Math.min(precision, LogicalType.MAX_DECIMAL_DIGITS)) - 1;
         program.require(value.first(), -max, max);
-        program.require(value.second(), scale, scale);
         return value;
     }
 

@@ -96,6 +96,7 @@ final class NumberKernels {
             case "Double.sum(double,double)" -> operator("+(double,double)");
             case "Math.addExact(int,int)" -> (left, right) -> Math.addExact((int) left, (int) right);
             case "Math.addExact(long,long)" -> Math::addExact;
+            case "Math.toIntExact(long)" -> (word, unused) -> Math.toIntExact(word);
             case "Math.abs(int)" -> (word, unused) -> Math.abs((int) word);
             case "Math.abs(long)" -> (word, unused) -> Math.abs(word);
             case "Math.abs(double)" -> (word, unused) -> bits(Math.abs(real(word)));

@@ -5,12 +5,15 @@ import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.OrNull;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.RowExpressions;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.record.Schema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Computes the new columns of a function for the rows that take one path through it. Confined to the task's thread. */
 final class ResultProgram {
@@ -79,27 +82,19 @@ final class ResultProgram {
                 assign(struct.parts().get(i), target.parts().get(i));
             }
         } else if (target instanceof RowForm.Elements row && row.schema() != null) {
-            for (int i = 0; i < row.parts().size(); i++) {
-                if (!isCopied(row.parts().get(i))) {
-                    assign(
-                            newValue(value, row.schema().column(i).name()),
-                            row.parts().get(i));
-                }
-            }
+            assignColumns(value, row, row.schema());
         } else {
             store(compiler.compile(value), one, target);
         }
     }
 
-    /** Returns the last value that the function has given to a column of a {@code Row}. */
-    private static Value newValue(Value row, String column) {
-        if (row instanceof Value.NarrowedRow some) {
-            return newValue(some.row(), column);
-        } else if (row instanceof Value.ChangedRow change) {
-            String before = change.column().equals(column) ? change.former() : column;
-            return before != null ? newValue(change.row(), before) : Objects.requireNonNull(change.copied());
+    private void assignColumns(Value row, RowForm.Elements target, Schema schema) {
+        NotVectorizableException.unless(
+                RowExpressions.schemaOf(row, compiler.rows::find).equals(Optional.of(schema)));
+        for (int i = 0; i < schema.size(); i++) {
+            Value column = RowExpressions.columnOf(row, schema.column(i).name(), Value.Input::column);
+            assign(Objects.requireNonNull(column), target.parts().get(i));
         }
-        throw new NotVectorizableException();
     }
 
     /** Copies a part of the input, which is null where the register {@code isPresent} is 0. */
@@ -119,13 +114,20 @@ final class ResultProgram {
             NotVectorizableException.unless(!source.isNullable());
             outputs[nullable.number() - firstColumn] = isPresent;
             copy(source, isPresent, nullable.form());
-        } else if (source instanceof Struct && target instanceof Struct && source.valueType() == target.valueType()) {
+        } else if (haveSameParts(source, target)) {
             for (int i = 0; i < source.parts().size(); i++) {
                 copy(source.parts().get(i), isPresent, target.parts().get(i));
             }
         } else {
             store(compiler.load(source), isPresent, target);
         }
+    }
+
+    private static boolean haveSameParts(RowForm source, RowForm target) {
+        if (source instanceof RowForm.Elements && target instanceof RowForm.Elements) {
+            return source.schema() != null && source.schema().equals(target.schema());
+        }
+        return source instanceof Struct && target instanceof Struct && source.valueType() == target.valueType();
     }
 
     private void store(RowForm registers, int isPresent, RowForm target) {

@@ -25,7 +25,7 @@ public record WordRows(
         List<Integer> overflows) {
     private static final int MAX_COLUMNS = 64;
 
-    /** Returns whether the rows of a type consist of only numbers, logical types and strings, in records or beans. */
+    /** Returns whether the rows of a type consist of only numbers, logical types and strings, in records, beans or {@code Row}s. */
     public static boolean supports(RowType type) {
         return switch (type.kind()) {
             case NUMBER, LOGICAL -> true;
@@ -34,7 +34,9 @@ public record WordRows(
             case PARTS ->
                 type.columns() > 0
                         && type.columns() <= MAX_COLUMNS
-                        && (type.type().isRecord() || type.isBean())
+                        && (type.type().isRecord()
+                                || type.isBean()
+                                || type.schema().isPresent())
                         && !type.checksWholeValues()
                         && type.parts().stream().allMatch(WordRows::supports);
         };

@@ -427,7 +427,7 @@ final class VectorizedFunctionTest {
                 .isTrue();
         assertThat(isVectorized(rows, row -> row.with("price", BigDecimal.valueOf(row.getInt("units")))))
                 .as("rescaled")
-                .isFalse();
+                .isTrue();
         assertThat(isVectorized(
                         rows,
                         row -> row.getDecimal("price") == null
