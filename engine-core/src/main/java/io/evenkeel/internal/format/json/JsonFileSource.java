@@ -6,6 +6,7 @@ import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.DriverSplits;
 import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.format.predicate.ConditionNode;
+import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.format.text.ConditionRewrites;
 import io.evenkeel.internal.format.text.LinesOfSplit;
 import io.evenkeel.internal.format.text.PrunedFiles;
@@ -141,7 +142,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return type != null && !type.checksDecimals() ? Optional.of(type.type()) : Optional.empty();
+        return type != null && ScanLayout.canCheckDecimals(type) ? Optional.of(type.type()) : Optional.empty();
     }
 
     @Override

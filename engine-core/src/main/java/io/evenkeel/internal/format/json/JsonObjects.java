@@ -71,11 +71,11 @@ public final class JsonObjects<R> {
 
     /** Returns the empty batch into which the rows are read; empty if they are read one by one. */
     Optional<ScanBatch> newBatch() {
-        if (!(reader instanceof RecordReader record) || record.rowClass().checksDecimals()) {
+        if (!(reader instanceof RecordReader record)) {
             return Optional.empty();
         }
         RowClass rows = record.rowClass();
-        Optional<ScanBatch> batch = ScanBatch.of(rows)
+        Optional<ScanBatch> batch = ScanBatch.ofText(rows)
                 .or(() -> wanted == null && rows.type().isRecord() ? ScanBatch.constructing(rows) : Optional.empty());
         if (batch.isPresent() && wanted != null) {
             wanted.namedComponents().forEach(batch.get()::require);

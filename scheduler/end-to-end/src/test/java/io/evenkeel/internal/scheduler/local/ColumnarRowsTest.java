@@ -172,6 +172,34 @@ final class ColumnarRowsTest {
     }
 
     @Test
+    void theDecimalsOfJsonGetTheirScaleOrMakeBadRows() throws IOException {
+        List<String> texts = List.of("1", "-2.5", "null", "0.125", "999999.99", "1000000", "1.500", "1E2");
+        Schema schema = Schema.of().with("id", ColumnType.INT).with("price", ColumnType.decimal(8, 2));
+        StringBuilder lines = new StringBuilder();
+        List<Row> expected = new ArrayList<>();
+        for (int id = 0; id < ROWS; id++) {
+            String text = id % 50 < texts.size() ? texts.get(id % 50) : id + ".5";
+            lines.append("{\"id\":")
+                    .append(id)
+                    .append(",\"price\":")
+                    .append(text)
+                    .append("}\n");
+            if (text.equals("null") || fits(text, schema.typeOf("price"))) {
+                expected.add(Row.of(schema, id, text.equals("null") ? null : new BigDecimal(text).setScale(2)));
+            }
+        }
+        String path = path();
+        Files.writeString(Path.of(path), lines);
+
+        Dataset<Row> rows = session.json(path).skipBadRows().records(schema);
+        long before = vectorizedRows();
+        assertThat(rows.keyBy(row -> row.getInt("id")).sortByKey().values().collect())
+                .isEqualTo(expected);
+        assertThat(vectorizedRows() - before).isGreaterThan(ROWS / 2);
+        assertThatThrownBy(session.json(path).records(schema)::count).hasMessageContaining("can't hold '0.125'");
+    }
+
+    @Test
     void theDecimalsOfAVeryWideCsvAreCheckedToo() throws IOException {
         Schema schema = Schema.of(IntStream.range(0, 600)
                 .mapToObj(column -> new Schema.Column("c" + column, ColumnType.decimal(3, 1)))
