@@ -23,6 +23,7 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.plan.WindowOutput;
 import io.evenkeel.internal.record.RowClass;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +59,7 @@ final class RowWiseReasons {
             List<@Nullable InputShape> inputs = new ArrayList<>();
             for (PlanNode input : node.inputs()) {
                 InputShape form = beans.formOf(input);
-                inputs.add(form != null ? form : unknown);
+                inputs.add(WindowOutput.orElse(input, form != null ? form : unknown));
             }
             reason(node, inputs).ifPresent(reason -> lines.put(node, node.callSite() + ": " + reason));
             removeCollapsed(

@@ -87,8 +87,7 @@ public final class Purity {
      */
     public static boolean hasPureFunctions(PlanNode node, @Nullable InputShape rows) {
         if (node instanceof PipeNode pipe) {
-            boolean readsWindow = ReduceNode.operatorOf(pipe.input()).orElse(null) instanceof ReduceOperator.Window;
-            return isPureOperator(pipe.operator(), readsWindow ? WindowOutput.ROW : rows);
+            return isPureOperator(pipe.operator(), WindowOutput.orElse(pipe.input(), rows));
         } else if (node instanceof ExchangeNode exchange) {
             return hasPureKeyAndValue(exchange, rows)
                     && exchange.combiner().map(Purity::isPureCombiner).orElse(true);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The shapes of a row of a {@linkplain ReduceOperator.Window window} and of its parts. They show the analysis that
  * reading the array of results is pure.
  */
-enum WindowOutput implements InputShape {
+public enum WindowOutput implements InputShape {
     ROW(Pair.class),
     VALUE_AND_RESULTS(Pair.class),
     RESULTS(Object[].class),
@@ -19,6 +19,11 @@ enum WindowOutput implements InputShape {
 
     WindowOutput(Class<?> type) {
         this.type = type;
+    }
+
+    /** Returns the shape of a node's rows: that of a window's if it is one, or else the given one. */
+    public static @Nullable InputShape orElse(PlanNode node, @Nullable InputShape other) {
+        return ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.Window ? ROW : other;
     }
 
     @Override
