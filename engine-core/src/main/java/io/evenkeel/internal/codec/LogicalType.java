@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import java.lang.invoke.MethodType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,12 @@ public abstract class LogicalType {
     /** Returns the logical type of a class, if it has one. */
     public static Optional<LogicalType> of(Class<?> type) {
         return TYPES.get(type);
+    }
+
+    /** Returns whether kernels can compute the values of a class: numbers, their boxes, strings and logical types. */
+    public static boolean isSingleValue(Class<?> type) {
+        Class<?> unboxed = MethodType.methodType(type).unwrap().returnType();
+        return (unboxed.isPrimitive() && unboxed != void.class) || type == String.class || of(type).isPresent();
     }
 
     /** Returns the logical type of a value, if it has one. */

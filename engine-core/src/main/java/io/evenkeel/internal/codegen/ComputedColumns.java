@@ -55,11 +55,7 @@ public record ComputedColumns(
             boolean mayReturnLists = records.form().hasScannedList(used)
                     && given.beans().findAny().isEmpty()
                     && records.form().beans().findAny().isEmpty();
-            if (!types.stream()
-                    .allMatch(type -> type.isPrimitive()
-                            || type.isEnum()
-                            || ConstantClasses.isValue(type)
-                            || (type == List.class && mayReturnLists))) {
+            if (!types.stream().allMatch(type -> canHold(type) || (type == List.class && mayReturnLists))) {
                 return Optional.empty();
             }
             addUnboxed(records.form(), used);
@@ -74,6 +70,11 @@ public record ComputedColumns(
             return Optional.of(
                     new ComputedColumns(records.on(form), columns, List.copyOf(types), used, placeholders, loops));
         });
+    }
+
+    /** Returns whether a new column can hold the values of a type, because they are immutable. */
+    public static boolean canHold(Class<?> type) {
+        return type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type);
     }
 
     /** Returns only the layout of a pure function's results, whose new columns follow those of its input. */

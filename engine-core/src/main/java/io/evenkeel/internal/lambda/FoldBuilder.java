@@ -3,7 +3,6 @@ package io.evenkeel.internal.lambda;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.lambda.Value.Input;
-import io.evenkeel.internal.record.Primitives;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,13 +26,6 @@ final class FoldBuilder {
         declare(int.class, new Value.Constant(0, int.class));
     }
 
-    /** Returns whether a variable can have a type. */
-    static boolean isStorable(Class<?> type) {
-        return (Primitives.unbox(type).isPrimitive() && Primitives.unbox(type) != void.class)
-                || type == String.class
-                || LogicalType.of(type).isPresent();
-    }
-
     /** Adds a variable, and returns its index. */
     @CanIgnoreReturnValue
     int declare(Class<?> type, Value first) {
@@ -55,7 +47,7 @@ final class FoldBuilder {
                     input.isBoxed());
         } else if (value instanceof Value.Widened widened) {
             return new Value.Widened((Input) capture(widened.source()), widened.type());
-        } else if (value instanceof Value.Expression && isStorable(value.type())) {
+        } else if (value instanceof Value.Expression && LogicalType.isSingleValue(value.type())) {
             return Fold.variable(declare(value.type(), value), value.type());
         } else if (value instanceof Value.Struct struct) {
             return new Value.Struct(struct.type(), captureAll(struct.parts()));

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
@@ -70,7 +71,7 @@ final class LoopFolds {
         Map<Integer, Integer> variables = new TreeMap<>();
         List<Value> locals = declareLocals(owner, loop, frame, fold, variables);
         Class<?> returnType = ClassFiles.methodType(code.desc, owner).returnType();
-        AbstractInsnNode returning = FoldBuilder.isStorable(returnType) ? loop.returnInstruction() : null;
+        AbstractInsnNode returning = LogicalType.isSingleValue(returnType) ? loop.returnInstruction() : null;
         int returned = returning == null ? -1 : fold.declare(returnType, Special.UNREAD);
         fold.finish(new Body(owner, code, loop, locals, variables, returned), null);
 
@@ -107,7 +108,9 @@ final class LoopFolds {
                     kind.isPrimitive() ? kind : value == Special.NULL ? guessType(owner, loop, local) : value.type();
             // The compiler numbers the locals of the body after the iterator. Their values are left over from other
             // blocks.
-            if (local < loop.iterator() && Primitives.onStack(value.type()) == kind && FoldBuilder.isStorable(type)) {
+            if (local < loop.iterator()
+                    && Primitives.onStack(value.type()) == kind
+                    && LogicalType.isSingleValue(type)) {
                 variables.put(local, fold.declare(type, values.convert(value, type)));
             }
             locals.add(new Computed(kind));

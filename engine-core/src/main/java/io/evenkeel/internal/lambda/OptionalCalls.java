@@ -8,6 +8,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,9 @@ final class OptionalCalls {
             "filter",
             "map",
             "flatMap");
+
+    private static final Set<Class<?>> OPTIONALS =
+            Set.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
     private OptionalCalls() {}
 
@@ -70,26 +76,22 @@ final class OptionalCalls {
      */
     static @Nullable Value onPath(Calls calls, ExecutionPath path, Method method, List<Value> arguments) {
         Value first = arguments.isEmpty() ? Value.Special.NULL : arguments.get(0);
-        String name = ExpressionBuilder.nameOf(method);
+
         if (first instanceof OptionalOf known) {
             boolean isPresent = known.value() != Value.Special.NULL;
-            // The receiver may also be an OptionalInt or its like.
-            return switch (name.replaceFirst("^Optional(Int|Long|Double)", "Optional")) {
-                case "Optional.isPresent" -> ComparisonCalls.truth(isPresent);
-                case "Optional.isEmpty" -> ComparisonCalls.truth(!isPresent);
-                case "Optional.get",
-                        "Optional.getAsInt",
-                        "Optional.getAsLong",
-                        "Optional.getAsDouble",
-                        "Optional.orElseThrow" -> isPresent ? known.value() : null;
-                case "Optional.orElse" -> isPresent ? known.value() : arguments.get(1);
+
+            return switch (OPTIONALS.contains(method.getDeclaringClass()) ? method.getName() : "") {
+                case "isPresent" -> ComparisonCalls.truth(isPresent);
+                case "isEmpty" -> ComparisonCalls.truth(!isPresent);
+                case "get", "getAsInt", "getAsLong", "getAsDouble", "orElseThrow" -> isPresent ? known.value() : null;
+                case "orElse" -> isPresent ? known.value() : arguments.get(1);
                 default ->
                     arguments.size() == 2 && arguments.get(1) instanceof Value.Closure function
                             ? withFunction(calls, path, method, known, function)
                             : null;
             };
         }
-        return switch (name) {
+        return switch (ExpressionBuilder.nameOf(method)) {
             case "Objects.isNull" -> ComparisonCalls.truth(path.isNull(first));
             case "Objects.nonNull" -> ComparisonCalls.truth(!path.isNull(first));
             case "Optional.empty", "Optional.ofNullable" ->

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.lambda.ElementCollector.Barrier;
 import io.evenkeel.internal.lambda.ElementCollector.Terminal;
 import io.evenkeel.internal.lambda.StreamStep.Reduction;
@@ -52,10 +53,11 @@ final class StreamFolds {
     }
 
     private @Nullable Value ofFactory(String name, List<Value> arguments) {
-        List<String> strings = new ArrayList<>(List.of("", "", ""));
+
         if (!name.equals("Collectors.toList") && !name.equals("Collectors.joining")) {
             return null;
         }
+        List<String> strings = new ArrayList<>(List.of("", "", ""));
         for (int i = 0; i < arguments.size(); i++) {
             if (!(arguments.get(i) instanceof Value.Captured constant && constant.object() instanceof String string)) {
                 return null;
@@ -119,7 +121,7 @@ final class StreamFolds {
                 case "reduce" ->
                     operands.size() == 1
                             ? optional(Reduction.REDUCE, stage)
-                            : operands.size() == 2 && FoldBuilder.isStorable(type)
+                            : operands.size() == 2 && LogicalType.isSingleValue(type)
                                     ? reduce(Reduction.REDUCE, stage, type, operands.get(0))
                                     : null;
                 default -> null;
@@ -135,7 +137,7 @@ final class StreamFolds {
                 }
                 case "sorted", "distinct" -> {
                     barriers.add(name.equals("sorted") ? Barrier.SORTED : Barrier.DISTINCT);
-                    yield FoldBuilder.isStorable(type) ? stream() : null;
+                    yield LogicalType.isSingleValue(type) ? stream() : null;
                 }
                 case "toList" -> collect(Terminal.TO_LIST, List.of());
                 case "count" ->
@@ -175,7 +177,7 @@ final class StreamFolds {
         }
 
         private @Nullable Value optional(Reduction reduction, @Nullable Stage function) {
-            if (!FoldBuilder.isStorable(type)) {
+            if (!LogicalType.isSingleValue(type)) {
                 return null;
             }
             Value result = reduce(

@@ -75,11 +75,8 @@ record StreamStep(
             case COUNT -> add(calls, variables, last, ONE);
             case SUM -> add(calls, variables, last, value);
             case COUNT_AND_SUM -> add(calls, variables, last - 1, ONE) && add(calls, variables, last, value);
-            case COLLECT -> store(calls, variables, last - 1, ONE) && collect(calls, variables, value);
-            case COUNT_AND_COLLECT ->
-                add(calls, variables, last - 2, ONE)
-                        && store(calls, variables, last - 1, ONE)
-                        && collect(calls, variables, value);
+            case COLLECT -> collect(calls, variables, value);
+            case COUNT_AND_COLLECT -> add(calls, variables, last - 2, ONE) && collect(calls, variables, value);
             case REDUCE -> store(calls, variables, last, call(calls, variables.get(last), value));
             case REDUCE_FROM_FIRST, MIN, MAX, FIRST -> {
                 if (reduction == Reduction.FIRST) {
@@ -116,16 +113,21 @@ record StreamStep(
         Class<?> sumType = variables.get(index).type();
         Value sum = Objects.requireNonNull(calls.findings.expressions())
                 .operator("+", sumType, variables.get(index), calls.values.convert(amount, sumType));
-        return sum != null && store(calls, variables, index, sum);
+        return store(calls, variables, index, sum);
     }
 
-    private static boolean store(Calls calls, List<Value> variables, int index, Value value) {
-        variables.set(index, calls.values.convert(value, variables.get(index).type()));
-        return true;
+    /** Sets a variable, and returns false if its value is not understood. */
+    private static boolean store(Calls calls, List<Value> variables, int index, @Nullable Value value) {
+        if (value != null) {
+            variables.set(
+                    index, calls.values.convert(value, variables.get(index).type()));
+        }
+        return value != null;
     }
 
     private boolean collect(Calls calls, List<Value> variables, Value value) {
-        variables.set(variables.size() - 1, calls.values.convert(value, Primitives.box(type)));
-        return true;
+        int last = variables.size() - 1;
+        variables.set(last - 1, ONE);
+        return store(calls, variables, last, calls.values.convert(value, Primitives.box(type)));
     }
 }

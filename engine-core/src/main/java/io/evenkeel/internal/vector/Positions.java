@@ -51,6 +51,13 @@ public final class Positions {
         return found;
     }
 
+    /** Copies the first words to their positions in another array. */
+    public static void scatter(long[] words, int[] positions, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[positions[row]] = words[row];
+        }
+    }
+
     /** Keeps the positions whose mark is 1 rather than 0, and returns their number. */
     public static int retainMarked(long[] marks, int[] positions, int count) {
         int kept = 0;

@@ -38,6 +38,13 @@ public final class Vector {
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private int prefetched;
 
+    /** Returns an array of new vectors. */
+    public static Vector[] array(int count) {
+        Vector[] vectors = new Vector[count];
+        Arrays.setAll(vectors, column -> new Vector());
+        return vectors;
+    }
+
     /** Returns the word of a row. */
     public long get(int row) {
         load();

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.sort.ObjectPrefix;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,8 @@ final class BoundValues {
     void store(RowForm form, Vector[] columns, int[] indexes, int count) {
         if (withoutNull(form) instanceof RowForm.Logical logical) {
             useType(logical.valueType());
-            scatter(columns[logical.first()].words(count), indexes, count, firsts);
-            scatter(
+            Positions.scatter(columns[logical.first()].words(count), indexes, count, firsts);
+            Positions.scatter(
                     (logical.second() < 0 ? new Vector() : columns[logical.second()]).words(count),
                     indexes,
                     count,
@@ -76,17 +77,11 @@ final class BoundValues {
         } else {
             RowForm.Column integers = (RowForm.Column) withoutNull(form);
             useType(integers.type() == long.class ? Long.class : Integer.class);
-            scatter(columns[integers.number()].words(count), indexes, count, firsts);
+            Positions.scatter(columns[integers.number()].words(count), indexes, count, firsts);
         }
         long[] flags = form instanceof RowForm.OrNull nullable ? columns[nullable.number()].words(count) : null;
         for (int row = 0; row < count; row++) {
             isPresent[indexes[row]] = flags == null || flags[row] != 0;
-        }
-    }
-
-    private static void scatter(long[] words, int[] indexes, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[indexes[row]] = words[row];
         }
     }
 

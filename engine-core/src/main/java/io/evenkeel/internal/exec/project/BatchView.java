@@ -59,9 +59,7 @@ public final class BatchView {
 
     /** Returns no rows, in the current form. */
     ColumnRows none() {
-        Vector[] columns = new Vector[rowType.columns()];
-        Arrays.setAll(columns, column -> new Vector());
-        return new ColumnRows(loops, columns, 0, null);
+        return new ColumnRows(loops, Vector.array(rowType.columns()), 0, null);
     }
 
     /** Works like {@link #of}, but decodes a mutable value anew whenever its row is created. */

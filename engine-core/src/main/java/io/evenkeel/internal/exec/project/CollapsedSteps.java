@@ -2,8 +2,8 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.StepFusion;
 import io.evenkeel.internal.lambda.Analysis;
@@ -70,7 +70,7 @@ public final class CollapsedSteps {
         if (result instanceof Value.Struct struct) {
             return IntStream.range(0, struct.parts().size())
                     .allMatch(part -> fitsVectors(struct.parts().get(part))
-                            || isSimple(RecordShape.of(struct.type())
+                            || ComputedColumns.canHold(RecordShape.of(struct.type())
                                     .components()
                                     .get(part)
                                     .type()));
@@ -82,14 +82,10 @@ public final class CollapsedSteps {
                 || result instanceof Value.Selected
                 || result instanceof Value.ChangedRow
                 || result instanceof Value.NarrowedRow
-                || isSimple(result.type())
+                || ComputedColumns.canHold(result.type())
                 || (result instanceof Value.Instance created
                         && created.isLocal()
                         && RecordShape.isPlainBean(created.type()));
-    }
-
-    private static boolean isSimple(Class<?> type) {
-        return type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type);
     }
 
     /** Returns the function of a {@code flatMap} that includes the steps before it. */

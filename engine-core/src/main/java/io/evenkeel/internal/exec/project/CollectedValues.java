@@ -6,7 +6,6 @@ import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.ElementCollector;
-import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -53,9 +52,7 @@ final class CollectedValues {
     /** Returns the form of single values of a type, or of records of such, over the next columns. */
     static RowForm formOf(Class<?> type, AtomicInteger columns, int depth) {
         NotVectorizableException.unless(columns.get() + depth <= VectorizedFunction.MAX_COLUMNS);
-        if (Primitives.unbox(type).isPrimitive()
-                || type == String.class
-                || LogicalType.of(type).isPresent()) {
+        if (LogicalType.isSingleValue(type)) {
             return RowForm.ofDeclared(type, columns::getAndIncrement);
         }
         NotVectorizableException.unless(RecordLoops.of(type).isPresent());

@@ -58,7 +58,7 @@ final class FoldKernel implements VectorProgram.Step {
 
     private @Nullable RowForm elementForm;
     private @Nullable VectorizedFunction step;
-    private Vector[] inputs = {};
+    private PickedColumns inputs = new PickedColumns(0);
     private long rounds;
     private long elements;
 
@@ -97,7 +97,7 @@ final class FoldKernel implements VectorProgram.Step {
         ResultProgram first =
                 new ResultProgram(compiler, new Trace(List.of(), fold.initial(), List.of()), variables, 0, width.get());
         this.initial = IntStream.range(0, carriedWidth).map(first::output).toArray();
-        this.carried = newVectors(carriedWidth);
+        this.carried = Vector.array(carriedWidth);
         this.ended = new MergedResults(Arrays.asList(variables.types()).subList(0, carriedWidth));
     }
 
@@ -207,7 +207,7 @@ final class FoldKernel implements VectorProgram.Step {
     private void advance(Vector[] state, int remaining, int distance) {
         int done = active - remaining;
         if (done > 0) {
-            Vector[] last = newVectors(carried.length);
+            Vector[] last = Vector.array(carried.length);
             int[] doneRows = new int[done];
             for (int column = 0; column < last.length; column++) {
                 last[column].pick(state[column], ending, 0, done);
@@ -249,16 +249,13 @@ final class FoldKernel implements VectorProgram.Step {
 
     /** Returns the columns of a round: those of the rows, of the elements, and of the variables. */
     private Vector[] inputs(Vector[] ofElements) {
-        Vector[] ofRows = program.columns();
+
         int rowWidth = rowForm.columns().length();
         int width = rowWidth + Objects.requireNonNull(elementForm).columns().length();
-        for (int column = 0; column < width; column++) {
-            Vector source = column < rowWidth ? ofRows[column] : ofElements[column - rowWidth];
-            int[] places = column < rowWidth ? positions : children;
-            inputs[column].defer(into -> into.pick(source, places, 0, active));
-        }
-        System.arraycopy(carried, 0, inputs, width, carried.length);
-        return inputs;
+        inputs.pick(0, rowWidth, program.columns(), positions, active);
+        inputs.pick(rowWidth, width, ofElements, children, active);
+        System.arraycopy(carried, 0, inputs.vectors, width, carried.length);
+        return inputs.vectors;
     }
 
     private VectorizedFunction stepFor(RowForm form) {
@@ -267,7 +264,7 @@ final class FoldKernel implements VectorProgram.Step {
             int width = rowWidth + form.columns().length();
             RowForm input = Struct.pair(rowForm, Struct.pair(form.moved(rowWidth), variables.moved(width)));
             elementForm = form;
-            inputs = newVectors(input.columns().length());
+            inputs = new PickedColumns(input.columns().length());
             step = new VectorizedFunction(input, answers -> fold.traceStep(input, answers), variables, resources);
             step.fallBackTo((columns, size, declined, count) -> decline(declined, count));
         }
@@ -279,14 +276,8 @@ final class FoldKernel implements VectorProgram.Step {
         for (int i = 0; i < count; i++) {
             resources.declined.add(positions[indexes[i]]);
         }
-        Vector[] state = newVectors(variables.columns().length());
+        Vector[] state = Vector.array(variables.columns().length());
         state[0].fill(1);
         return state;
-    }
-
-    private static Vector[] newVectors(int count) {
-        Vector[] vectors = new Vector[count];
-        Arrays.setAll(vectors, column -> new Vector());
-        return vectors;
     }
 }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +25,7 @@ final class MergedResults {
 
     MergedResults(List<Class<?>> types) {
         this.types = types;
-        this.merged = new Vector[types.size()];
-        Arrays.setAll(merged, column -> new Vector());
+        this.merged = Vector.array(types.size());
     }
 
     void clear() {
@@ -70,7 +70,8 @@ final class MergedResults {
             } else {
                 long[] words = open(into, rows);
                 for (Part part : parts) {
-                    scatter(part.columns()[column].words(part.count()), part.positions(), part.count(), words);
+                    Positions.scatter(
+                            part.columns()[column].words(part.count()), part.positions(), part.count(), words);
                 }
             }
         }
@@ -164,12 +165,6 @@ final class MergedResults {
         prefetched = strings.exceedsCache() ? strings.prefetch(ids, 0, part.count()) : 0;
         for (int row = 0; row < part.count(); row++) {
             into[part.positions()[row]] = ids[row] == 0 ? 0 : all.add(strings, (int) ids[row]);
-        }
-    }
-
-    private static void scatter(long[] words, int[] positions, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[positions[row]] = words[row];
         }
     }
 }

@@ -3,7 +3,6 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
 
 /** A batch of rows that are picked from other vectors. A column is gathered when it is first read. Confined to the task's thread. */
 final class PickedColumns {
@@ -14,8 +13,7 @@ final class PickedColumns {
     final int[] allRows = new int[Batch.MAX_ROWS];
 
     PickedColumns(int width) {
-        this.vectors = new Vector[width];
-        Arrays.setAll(vectors, column -> new Vector());
+        this.vectors = Vector.array(width);
         Positions.ascend(0, allRows.length, allRows);
     }
 

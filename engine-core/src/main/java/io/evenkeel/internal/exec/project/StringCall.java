@@ -138,6 +138,7 @@ final class StringCall implements ColumnFunction {
 
     /** Changes all entries of a dictionary in one pass over its bytes. The ids stay the same. */
     private Vector[] changeCaseOfAll(Dictionary values, long[] ids, int rows, Dictionary made) {
+        NotVectorizableException.unless(values.start(values.size()) <= MAX_BYTES);
         made.addAll(values);
         lastLength = made.start(made.size());
         changeCase(made.array(), 0, lastLength);

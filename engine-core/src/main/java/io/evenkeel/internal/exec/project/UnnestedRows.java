@@ -12,7 +12,6 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,8 +63,7 @@ public final class UnnestedRows {
         }
         this.results = rows.records().on(resultForm);
         this.selection = new PendingSteps(List.of(RowWork.Step.selecting(0, results)));
-        this.pairs = new Vector[rows.columns().length + elementForm.columns().length()];
-        Arrays.setAll(pairs, column -> new Vector());
+        this.pairs = Vector.array(rows.columns().length + elementForm.columns().length());
     }
 
     /** Returns the evaluator for results like an example; empty unless they are single values or records of such. */
@@ -80,9 +78,7 @@ public final class UnnestedRows {
         Class<?> type = declared == Object.class && example != null ? example.getClass() : declared;
         if (columns.get() + depth > VectorizedFunction.MAX_COLUMNS) {
             return null;
-        } else if (Primitives.unbox(type).isPrimitive()
-                || type == String.class
-                || LogicalType.of(type).isPresent()) {
+        } else if (LogicalType.isSingleValue(type)) {
             // The numbers of a pair are hardly ever null, and are cheaper without a flag.
             return RowForm.ofDeclared(
                     declared == Object.class ? Primitives.unbox(type) : type, columns::getAndIncrement);

@@ -3,8 +3,10 @@ package io.evenkeel.internal.exec.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.format.scan.ScannedColumns;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
@@ -316,6 +318,33 @@ final class FoldKernelTest {
                 .isTrue();
         assertThat(TestColumns.isVectorized(orders, ScannedColumns.of(orders), length))
                 .isFalse();
+    }
+
+    @Test
+    void aListThatHasEndedDoesNotRetainTheStringsOfItsRound() throws Exception {
+        String longTag = "-".repeat(1_000);
+        List<Order> orders = IntStream.range(0, 200) // a list of short strings ends in each of 100 rounds
+                .mapToObj(id -> new Order(
+                        id,
+                        null,
+                        List.of(),
+                        id < 100 ? Collections.nCopies(id, "tag") : Collections.nCopies(100, longTag),
+                        List.of()))
+                .toList();
+        ColumnRows rows = ScannedColumns.of(orders);
+        SerializableFunction<Object, Object> length = order -> ((Order) order)
+                .tags().stream()
+                        .reduce("", (earlier, tag) -> tag + earlier.length())
+                        .length();
+        ComputedColumns computed =
+                rows.records().computed(length, rows.columns().length).orElseThrow();
+        VectorizedFunction function = VectorizedFunction.of(
+                rows.records().form(), length, computed.rows().form(), computed.firstColumn());
+
+        assertThat(function.compute(rows.columns(), rows.size(), function.resources.allRows, rows.size()))
+                .isNotNull();
+
+        assertThat(new ObjectSizes().of(function)).isBetween(100_000L, 5_000_000L); // all rounds have 10 MB
     }
 
     @Test
