@@ -125,10 +125,12 @@ public record ComputedColumns(
         return mapParts(form, part -> onlyNew(part, first)).orElse(form);
     }
 
-    /** Returns a record, a {@code Row} or a nullable value with other parts; empty for any other form. */
+    /** Returns a record, a {@code Row}, an {@code Optional} or a nullable value with other parts; empty for any other form. */
     private static Optional<RowForm> mapParts(RowForm form, UnaryOperator<RowForm> change) {
         if (form instanceof RowForm.OrNull nullable) {
             return Optional.of(new RowForm.OrNull(nullable.number(), change.apply(nullable.form())));
+        } else if (form instanceof RowForm.OptionalOf optional) {
+            return Optional.of(new RowForm.OptionalOf(change.apply(optional.content())));
         } else if (form instanceof RowForm.Elements row) {
             return Optional.of(new RowForm.Elements(
                     row.type(), row.parts().stream().map(change).toList(), row.schema()));

@@ -11,6 +11,7 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.RowExpressions;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.record.Primitives;
+import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
@@ -114,7 +115,7 @@ final class Projection {
             RecordShape shape = RecordShape.of(struct.type());
             List<RowForm> parts = new ArrayList<>();
             for (Value part : struct.parts()) {
-                parts.add(layout(part, shape.components().get(parts.size()).type()));
+                parts.add(layout(part, shape.components().get(parts.size())));
             }
             return new Struct(shape, parts);
         }
@@ -147,14 +148,26 @@ final class Projection {
         if (isKnown && (isNewBean(value) || (value instanceof Value.Choice choice && isRecord(choice)))) {
             RecordShape shape = RecordShape.of(value.type());
             return new Struct(
-                    shape,
-                    shape.components().stream()
-                            .<RowForm>map(component -> new Column(COMPUTED, component.type()))
-                            .toList());
+                    shape, shape.components().stream().map(Projection::computed).toList());
         }
         boolean mayBeNull = value instanceof Value.Choice;
         Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
         return new Column(COMPUTED, isKnown ? known : declared);
+    }
+
+    private RowForm layout(Value value, RecordShape.Component component) {
+        RowForm form = layout(value, component.type());
+        return form.equals(new Column(COMPUTED, Optional.class)) ? computed(component) : form;
+    }
+
+    /** Returns the layout of a computed component. An {@code Optional} has the columns of the content that it declares. */
+    private static RowForm computed(RecordShape.Component component) {
+        TypeMapping mapping = component.type() == Optional.class
+                ? TypeMapping.of(component.field().getGenericType())
+                : null;
+        return mapping != null && mapping.isPlainOptional()
+                ? new RowForm.OrNull(COMPUTED, new RowForm.OptionalOf(new Column(COMPUTED, mapping.valueClass())))
+                : new Column(COMPUTED, component.type());
     }
 
     /** Returns the layout of the one record or {@code Row} that a value is unless it is null; null for any other choice. */

@@ -106,6 +106,14 @@ public abstract class RowAssembler {
                 load(orNull);
             } else if (form instanceof RowForm.Logical logical) {
                 load(logical);
+            } else if (form instanceof RowForm.OptionalOf optional) {
+                load(optional.content(), Object.class);
+                code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        "java/util/Optional",
+                        "ofNullable",
+                        "(Ljava/lang/Object;)Ljava/util/Optional;",
+                        false);
             } else if (form instanceof Elements array) {
                 load(array);
             } else {

@@ -410,6 +410,29 @@ public sealed interface RowForm extends InputShape {
         }
     }
 
+    /** An {@code Optional}, which is empty where its content is null. */
+    record OptionalOf(RowForm content) implements RowForm {
+        @Override
+        public List<RowForm> parts() {
+            return List.of(content);
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return Optional.class;
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            return accessor.equals(PartsRead.CONTENT) ? content : null;
+        }
+
+        @Override
+        public OptionalOf moved(int by) {
+            return new OptionalOf(content.moved(by));
+        }
+    }
+
     /** A part that no function reads. It is null or 0. */
     record Unread() implements RowForm {
 

@@ -73,9 +73,22 @@ public abstract class RowShredder {
     /** A component of a part of the row, or the row itself (local variable 1) if there is no record. The columns of a {@code Row} have no shape. */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
+        /** The component that stands for the content of an {@code Optional}. */
+        static final int CONTENT = -1;
+
         void load(RecordCode generated, MethodVisitor code) {
             if (record == null) {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
+            } else if (component == CONTENT) {
+                record.load(generated, code);
+                code.visitTypeInsn(Opcodes.CHECKCAST, "java/util/Optional");
+                code.visitInsn(Opcodes.ACONST_NULL);
+                code.visitMethodInsn(
+                        Opcodes.INVOKEVIRTUAL,
+                        "java/util/Optional",
+                        "orElse",
+                        "(Ljava/lang/Object;)Ljava/lang/Object;",
+                        false);
             } else if (shape == null) {
                 record.load(generated, code);
                 code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(Row.class));
@@ -200,6 +213,8 @@ public abstract class RowShredder {
                 branchTarget(code, nothing);
                 putNothing(orNull);
                 branchTarget(code, end);
+            } else if (form instanceof RowForm.OptionalOf optional) {
+                store(new Part(part, null, Part.CONTENT), optional.content());
             } else if (form instanceof RowForm.Logical logical) {
                 put(part, logical);
             } else if (form instanceof Column column) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.OptionalOf;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,8 @@ final class OptionalCalls {
         } else if (name.equals("empty")) {
             return OptionalOf.EMPTY;
         }
-        Value followed = !arguments.isEmpty() && arguments.get(0) instanceof OptionalOf known
+        Value content = contentOf(calls, arguments.get(0));
+        Value followed = (content == null ? arguments.get(0) : wrap(calls, content)) instanceof OptionalOf known
                 ? follow(calls, method, known, arguments)
                 : null;
         if (followed != null) {
@@ -77,7 +79,8 @@ final class OptionalCalls {
     static @Nullable Value onPath(Calls calls, ExecutionPath path, Method method, List<Value> arguments) {
         Value first = arguments.isEmpty() ? Value.Special.NULL : arguments.get(0);
 
-        if (first instanceof OptionalOf known) {
+        boolean hasReceiver = method.getDeclaringClass() == Optional.class && !Modifier.isStatic(method.getModifiers());
+        if ((hasReceiver ? resolve(calls, path, first) : first) instanceof OptionalOf known) {
             boolean isPresent = known.value() != Value.Special.NULL;
 
             return switch (OPTIONALS.contains(method.getDeclaringClass()) ? method.getName() : "") {
@@ -101,6 +104,22 @@ final class OptionalCalls {
         };
     }
 
+    /** Returns the content of an {@code Optional} of the input if that has columns of its own; otherwise null. */
+    private static @Nullable Value contentOf(Calls calls, Value optional) {
+        Value.Input content =
+                optional instanceof Value.Input input ? input.part(PartsRead.CONTENT, Object.class) : null;
+        return content == null || calls.findings.shapeOf(content) == null ? null : calls.findings.typed(content);
+    }
+
+    /** Returns what such an {@code Optional} is on a path, and any other value as it is. */
+    private static Value resolve(Calls calls, ExecutionPath path, Value optional) {
+        Value content = contentOf(calls, optional);
+        if (content == null || path.isNull(optional)) {
+            return optional;
+        }
+        return path.isNull(content) ? OptionalOf.EMPTY : new OptionalOf(content);
+    }
+
     private static @Nullable Value withFunction(
             Calls calls, ExecutionPath path, Method method, OptionalOf receiver, Value function) {
         if (receiver.equals(OptionalOf.EMPTY)) {
@@ -115,7 +134,10 @@ final class OptionalCalls {
                 Value result = apply(calls, method, function, receiver);
                 yield path.isNull(result) ? OptionalOf.EMPTY : new OptionalOf(result);
             }
-            case "flatMap" -> apply(calls, method, function, receiver) instanceof OptionalOf result ? result : null;
+            case "flatMap" ->
+                resolve(calls, path, apply(calls, method, function, receiver)) instanceof OptionalOf result
+                        ? result
+                        : null;
             case "filter" ->
                 path.holds(apply(calls, method, function, receiver), sign -> sign != 0) ? receiver : OptionalOf.EMPTY;
             case "orElseGet", "orElseThrow" -> receiver.value();

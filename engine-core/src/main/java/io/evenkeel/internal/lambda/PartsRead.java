@@ -27,6 +27,9 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
 
     public static final String VALUE = "value";
 
+    /** Stands for the value of an {@code Optional}, which is null if that is empty. */
+    public static final String CONTENT = "content of Optional";
+
     private static final String COLUMN = "column ";
 
     /** Stands for any element of an iterable, as if an accessor gave it. */

@@ -44,6 +44,10 @@ public record TypeMapping(
 
     private static final TypeMapping ANY = same(new ValueType.Any());
 
+    /** The conversion of an {@code Optional} whose value is stored as it is. */
+    private static final Conversion OPTIONAL =
+            new Conversion(value -> ((Optional<?>) value).orElse(null), Optional::of, Optional.empty());
+
     /** The classes that are stored as another one, except collections and {@code Optional}. */
     private static final Map<Class<?>, TypeMapping> CONVERTED = Stream.of(
                     converted(
@@ -103,6 +107,16 @@ public record TypeMapping(
     /** Returns whether values are stored as they are. */
     public boolean isIdentity() {
         return conversion == null;
+    }
+
+    /** Returns whether the declared type is an {@code Optional} of values that are stored as they are. */
+    public boolean isPlainOptional() {
+        return OPTIONAL.equals(conversion);
+    }
+
+    /** Returns whether vectors hold other values than the stored ones. They hold the content of a plain {@code Optional}. */
+    public boolean isConvertedInVectors() {
+        return !isIdentity() && !isPlainOptional();
     }
 
     /** Converts a single value without a declared type, such as one in a map or a condition, to its stored form. */
@@ -171,10 +185,12 @@ public record TypeMapping(
                     type,
                     first.valueClass,
                     first.stored,
-                    new Conversion(
-                            value -> first.toStored(((Optional<?>) value).orElse(null)),
-                            value -> Optional.ofNullable(first.fromStored(value)),
-                            Optional.empty()));
+                    first.isIdentity()
+                            ? OPTIONAL
+                            : new Conversion(
+                                    value -> first.toStored(((Optional<?>) value).orElse(null)),
+                                    value -> Optional.ofNullable(first.fromStored(value)),
+                                    Optional.empty()));
         } else if (RowClass.isRowClass(type)) {
             return same(new ValueType.Row(type, bind(type, arguments)));
         }

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.format.file.FieldValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +23,7 @@ final class ChunkWriter {
     private final List<Page> pages = new ArrayList<>();
     private long finishedBytes;
 
-    /** For each value or null of the open page: its repetition level in the high half, and its definition level. */
+    /** The {@link Levels#entry} of each value or null of the open page. */
     private int[] levels = {};
 
     private int count;
@@ -41,18 +40,17 @@ final class ChunkWriter {
         if (count == levels.length) {
             levels = Arrays.copyOf(levels, Math.max(Short.SIZE, 2 * count));
         }
-        levels[count++] = repetition << Short.SIZE | definition;
+        levels[count++] = Levels.entry(repetition, definition);
     }
 
-    /** Adds the levels of a range of values of a top-level column, of which the encoder has got those that are not null. */
-    void addLevels(FieldValues added, int from, int to, int definition) {
-        if (levels.length - count < to - from) {
-            levels = Arrays.copyOf(levels, Math.max(count + to - from, 2 * count));
+    /** Adds the levels of many values, of which the encoder has got those that are not null. */
+    void addLevels(Levels added) {
+        int length = added.entries().length;
+        if (levels.length - count < length) {
+            levels = Arrays.copyOf(levels, Math.max(count + length, 2 * count));
         }
-        for (int row = from; row < to; row++) {
-            levels[count + row - from] = added.isNull(row) ? 0 : definition;
-        }
-        count += to - from;
+        System.arraycopy(added.entries(), 0, levels, count, length);
+        count += length;
     }
 
     /** Returns the estimated length of the open page. */
@@ -75,8 +73,8 @@ final class ChunkWriter {
         if (column.getMaxRepetitionLevel() > 0) {
             int[] repetitions = new int[count];
             for (int i = 0; i < count; i++) {
-                repetitions[i] = levels[i] >>> Short.SIZE;
-                levels[i] = (char) levels[i];
+                repetitions[i] = Levels.repetitionOf(levels[i]);
+                levels[i] = Levels.definitionOf(levels[i]);
                 rows -= Integer.signum(repetitions[i]);
             }
             RleEncoder.encodeLevels(repetitions, count, column.getMaxRepetitionLevel(), out);

@@ -104,7 +104,7 @@ final class ColumnNode {
 
     /** Returns whether a component can be read in this way. */
     static boolean supports(ColumnReading reading, Property property, ComponentWriter column) {
-        return supports(reading, property.type(), !property.mapping().isIdentity(), column, false);
+        return supports(reading, property.type(), property.mapping().isConvertedInVectors(), column, false);
     }
 
     private static boolean supports(
@@ -121,7 +121,7 @@ final class ColumnNode {
                             .allMatch(i -> supports(
                                     group.parts().get(i),
                                     inner.get(i).type(),
-                                    !inner.get(i).mapping().isIdentity(),
+                                    inner.get(i).mapping().isConvertedInVectors(),
                                     column.property(i),
                                     isInList));
         }
@@ -189,9 +189,9 @@ final class ColumnNode {
         return bytes;
     }
 
-    /** Returns whether it is a single value that is declared as another type than it is stored as, such as an optional. */
+    /** Returns whether it is a single value that is declared as another type than it is stored as, such as a {@code Date}. */
     boolean isConverted() {
-        return !isInList && !property.mapping().isIdentity();
+        return !isInList && property.mapping().isConvertedInVectors();
     }
 
     ColumnReading reading() {

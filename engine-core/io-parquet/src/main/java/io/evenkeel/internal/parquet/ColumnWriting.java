@@ -12,6 +12,10 @@ interface ColumnWriting {
     /** Returns the type of the column. */
     Type column();
 
+    default boolean isOptional() {
+        return column().isRepetition(Type.Repetition.OPTIONAL);
+    }
+
     /**
      * Writes a non-null value.
      *
@@ -25,12 +29,19 @@ interface ColumnWriting {
     void writeNull(int repetition, int definition);
 
     /**
-     * Writes the values of a top-level column between two indexes, as far as that takes no objects.
+     * Writes the values of a field in many rows, by default as objects.
      *
-     * @return the index of the first value that it has not written
+     * @param parent the levels of the group that has the field
      */
-    default int writeWords(FieldValues values, int from, int to) {
-        return from;
+    default void writeAll(FieldValues values, Levels parent) {
+        int index = 0;
+        for (int entry : parent.entries()) {
+            if (Levels.definitionOf(entry) < parent.definition()) {
+                writeNull(Levels.repetitionOf(entry), Levels.definitionOf(entry));
+            } else {
+                field(this, values.value(index++), Levels.repetitionOf(entry), parent.definition(), parent.depth());
+            }
+        }
     }
 
     /** Adds the writers of its leaf columns, in the order of the schema. */
@@ -55,7 +66,7 @@ interface ColumnWriting {
 
     /** Writes a value or null as a field of a group that has the given definition level. */
     static void field(ColumnWriting column, @Nullable Object value, int repetition, int definition, int depth) {
-        boolean isOptional = column.column().isRepetition(Type.Repetition.OPTIONAL);
+        boolean isOptional = column.isOptional();
         if (value != null) {
             column.write(value, repetition, isOptional ? definition + 1 : definition, depth);
         } else if (isOptional) {

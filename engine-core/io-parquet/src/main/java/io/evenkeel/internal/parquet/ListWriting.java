@@ -1,5 +1,7 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.file.FieldValues;
+import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.record.ValueType;
 import java.util.List;
 import org.apache.parquet.schema.GroupType;
@@ -7,7 +9,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.Type;
 
 /** Writes a list: a group with a repeated group of one column, which is the element. Elements may be null. */
-record ListWriting(GroupType column, ColumnWriting element) implements ColumnWriting {
+record ListWriting(GroupType column, ColumnWriting element, FieldValues elements) implements ColumnWriting {
 
     private static final String ELEMENTS = "list";
 
@@ -16,7 +18,8 @@ record ListWriting(GroupType column, ColumnWriting element) implements ColumnWri
         GroupType repeated = new GroupType(Type.Repetition.REPEATED, ELEMENTS, element.column());
         return new ListWriting(
                 Columns.group(Type.Repetition.OPTIONAL, name, LogicalTypeAnnotation.listType(), List.of(repeated)),
-                element);
+                element,
+                new FieldValues(elements));
     }
 
     @Override
@@ -28,6 +31,17 @@ record ListWriting(GroupType column, ColumnWriting element) implements ColumnWri
         }
         if (level <= depth) {
             writeNull(repetition, definition);
+        }
+    }
+
+    @Override
+    public void writeAll(FieldValues values, Levels parent) {
+        SelectedRows all = isOptional() ? values.elements() : null;
+        if (all == null) {
+            ColumnWriting.super.writeAll(values, parent);
+        } else {
+            elements.load(all);
+            element.writeAll(elements, parent.ofElements(values, all.size()));
         }
     }
 

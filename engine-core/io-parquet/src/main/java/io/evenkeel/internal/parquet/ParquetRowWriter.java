@@ -4,7 +4,6 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codegen.FailedRowException;
-import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.vector.Batch;
@@ -43,7 +42,6 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     private final long rowGroupBytes;
     private final List<ColumnDescriptor> columns;
     private final List<ChunkWriter> chunks = new ArrayList<>();
-    private final List<FieldValues> values;
 
     private long rows;
     private long rowGroupStart;
@@ -73,7 +71,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         this.rowGroupBytes = rowGroupBytes;
         this.columns = schema.getColumns();
         this.pageRows = Math.max(MIN_PAGE_ROWS, Math.min(ChunkWriter.PAGE_ROWS, MAX_OPEN_VALUES / columns.size()));
-        this.values = fields.properties().stream().map(FieldValues::new).toList();
+
         this.file = new ParquetFileWriter(
                 output,
                 schema,
@@ -127,10 +125,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         int maxRows = Batch.rowsAtATime(1 + batch.maxRowBytes());
         for (int from = 0; from < batch.size(); ) {
             int count = (int) Math.min(Math.min(maxRows, batch.size() - from), nextCheck - rows);
-            SelectedRows slice = batch.slice(from, from + count);
-            for (int field = 0; field < values.size(); field++) {
-                writeField(slice, fields.columns().get(field), values.get(field));
-            }
+            writeSlice(batch.slice(from, from + count));
             from += count;
             rows += count;
             if (rows == nextCheck || count == maxRows) {
@@ -139,16 +134,19 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         }
     }
 
-    private void writeField(SelectedRows slice, ColumnWriting column, FieldValues field) throws FailedRowException {
-        field.load(slice);
-        int row = 0;
+    private void writeSlice(SelectedRows slice) throws FailedRowException {
         try {
-            while ((row = column.writeWords(field, row, slice.size())) < slice.size()) {
-                ColumnWriting.field(column, field.value(row), 0, 0, 0);
-                row++;
-            }
+            fields.writeFields(slice, Levels.ofRows(slice.size()));
         } catch (BadValueException e) {
-            throw slice.failed(row, refused(rows + row, e.reason()));
+            // The file is discarded, so the rows can be written again to find the first one that is refused.
+            for (int row = 0; row < slice.size(); row++) {
+                try {
+                    fields.write(slice.row(row), 0, 0, 0);
+                } catch (BadValueException first) {
+                    throw slice.failed(row, refused(rows + row, first.reason()));
+                }
+            }
+            throw e;
         }
     }
 

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.file.ObjectFields;
+import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import java.util.List;
@@ -8,11 +10,21 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.Type;
 
 /** Writes a record as a group of columns, one for each component. Confined to one thread. */
-record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties, ObjectFields reader)
+record RecordWriting(
+        GroupType column,
+        List<ColumnWriting> columns,
+        List<Property> properties,
+        ObjectFields reader,
+        List<FieldValues> fields)
         implements ColumnWriting {
 
     RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties) {
-        this(column, columns, properties, new ObjectFields(properties));
+        this(
+                column,
+                columns,
+                properties,
+                new ObjectFields(properties),
+                properties.stream().map(FieldValues::new).toList());
     }
 
     /** Writes all columns but those that are left out. */
@@ -40,6 +52,24 @@ record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Propert
         reader.load(value);
         for (int i = 0; i < columns.size(); i++) {
             ColumnWriting.field(columns.get(i), reader.get(i), repetition, definition, depth);
+        }
+    }
+
+    @Override
+    public void writeAll(FieldValues values, Levels parent) {
+        SelectedRows rows = isOptional() ? values.nestedRows() : null;
+        if (rows == null) {
+            ColumnWriting.super.writeAll(values, parent);
+        } else {
+            writeFields(rows, parent.ofOptional(values));
+        }
+    }
+
+    /** Writes the components of some records, column by column. */
+    void writeFields(SelectedRows rows, Levels levels) {
+        for (int i = 0; i < columns.size(); i++) {
+            fields.get(i).load(rows);
+            columns.get(i).writeAll(fields.get(i), levels);
         }
     }
 

@@ -24,23 +24,33 @@ record ScalarWriting(PrimitiveType column, StoredScalar stored, ChunkWriter chun
 
     @Override
     public void write(Object value, int repetition, int definition, int depth) {
+        add(value);
+        chunk.addLevels(repetition, definition);
+    }
+
+    private void add(Object value) {
         try {
             stored.objects().accept(value);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new BadValueException(place, "'" + value + "' can't be written: " + e.getMessage());
         }
-        chunk.addLevels(repetition, definition);
     }
 
     @Override
-    public int writeWords(FieldValues values, int from, int to) {
-        boolean isOptional = column.isRepetition(Type.Repetition.OPTIONAL);
-        if (values.wordType() == null || (!isOptional && values.mayHaveNulls())) {
-            return from;
+    public void writeAll(FieldValues values, Levels parent) {
+
+        if (values.wordType() == null || (!isOptional() && values.mayHaveNulls())) {
+            ColumnWriting.super.writeAll(values, parent);
+            return;
         }
-        int end = stored.words().add(values, from, to);
-        chunk.addLevels(values, from, end, isOptional ? 1 : 0);
-        return end;
+        int row = 0;
+        while ((row = stored.words().add(values, row, values.size())) < values.size()) {
+            Object value = values.value(row++);
+            if (value != null) {
+                add(value);
+            }
+        }
+        chunk.addLevels(isOptional() ? parent.ofOptional(values) : parent);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.table.TableField;
 import io.evenkeel.internal.format.table.TableType;
 import io.evenkeel.internal.format.table.TableValues;
@@ -80,7 +81,8 @@ final class TableWriting {
             return record(row.rowClass(), field, Set.of(), place, path);
         } else if (field.type() instanceof TableType.ListOf list && given instanceof ValueType.ListOf elements) {
             ColumnWriting element = value(elements.element(), list.element(), place + "[]", null);
-            return new ListWriting(TableColumns.group(field, List.of(element.column())), element);
+            return new ListWriting(
+                    TableColumns.group(field, List.of(element.column())), element, new FieldValues(elements.element()));
         } else if (field.type() instanceof TableType.MapOf map && given instanceof ValueType.MapOf entries) {
             ColumnWriting key = value(entries.key(), map.key(), place + ".key", null);
             ColumnWriting value = value(entries.value(), map.value(), place + ".value", null);

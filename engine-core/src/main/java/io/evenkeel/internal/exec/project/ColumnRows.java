@@ -121,6 +121,11 @@ public final class ColumnRows {
                 source, known, extended, from, end, others, given, given == null ? null : given.assembler(), listener);
     }
 
+    /** Returns the same positions without steps, in another form over the same columns. */
+    public ColumnRows as(RecordLoops form) {
+        return with(columns, List.of(), form);
+    }
+
     /** Returns these rows, which come straight from a scan, cache or shuffle, as a sink gets them under other rules. */
     @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
     public ColumnRows under(ColumnRules rules, ColumnSink sink) {

@@ -75,6 +75,8 @@ final class ResultProgram {
             NotVectorizableException.unless(value instanceof Value.Struct || !isCopied(nullable.form()));
             outputs[nullable.number() - firstColumn] = one;
             assign(value, nullable.form());
+        } else if (value instanceof Value.OptionalOf optional && target instanceof RowForm.OptionalOf form) {
+            assign(optional.value(), form.content());
         } else if (value instanceof Value.Struct struct
                 && target instanceof Struct
                 && struct.type() == target.valueType()) {
@@ -127,7 +129,9 @@ final class ResultProgram {
         if (source instanceof RowForm.Elements && target instanceof RowForm.Elements) {
             return source.schema() != null && source.schema().equals(target.schema());
         }
-        return source instanceof Struct && target instanceof Struct && source.valueType() == target.valueType();
+        return (source instanceof Struct || source instanceof RowForm.OptionalOf)
+                && source.getClass() == target.getClass()
+                && source.valueType() == target.valueType();
     }
 
     private void store(RowForm registers, int isPresent, RowForm target) {

@@ -2,12 +2,15 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ListElements;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.record.Schema;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +19,27 @@ import org.jspecify.annotations.Nullable;
  * a {@link #wordType}, it can read their words or bytes instead. Reused for all batches. Confined to the task's thread.
  */
 public final class FieldValues {
-    private final Property property;
+    /** Null if the values are the rows themselves. */
+    private final @Nullable Property property;
+
+    private final ValueType type;
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private int prefetched;
 
     private @Nullable SelectedRows rows;
 
-    /** The rows for whose form the next two fields were computed. */
+    /** The rows for whose form the next fields were computed. */
     private @Nullable RecordLoops records;
 
     private RowForm form = new RowForm.Unread();
     private @Nullable RecordLoops objects;
+
+    /** The form of the stored values that are not null, and the columns that are 0 for the others. */
+    private RowForm present = form;
+
+    private final List<Integer> flagColumns = new ArrayList<>();
+    private @Nullable RecordLoops nested;
 
     /** The form, if it is one column of objects, which are read without generated code. */
     private RowForm.@Nullable Column objectColumn;
@@ -37,6 +49,7 @@ public final class FieldValues {
     private @Nullable ScalarType wordType;
     private @Nullable Dictionary strings;
     private boolean hasNullFlags;
+    private boolean hasIds;
     private boolean hasSecond;
     private long[] flags = {};
     private long[] first = {};
@@ -45,6 +58,13 @@ public final class FieldValues {
     /** Creates the values of a property of the class that the rows have. */
     public FieldValues(Property property) {
         this.property = property;
+        this.type = property.type();
+    }
+
+    /** Creates the values that are the rows themselves, such as the {@linkplain #elements elements} of lists. */
+    public FieldValues(ValueType type) {
+        this.property = null;
+        this.type = type;
     }
 
     /** Replaces the values with those of other rows. */
@@ -59,34 +79,68 @@ public final class FieldValues {
             second = new long[flags.length];
         }
         strings = null;
+        hasIds = false;
+        loadFlags(selected);
         wordType = declaredType != null && loadWords(selected) ? declaredType : null;
     }
 
     private void bind(RecordLoops others) {
         records = others;
         objects = null;
-        int index;
-        Class<?> declared;
-        Schema schema = SelectedRows.schemaOf(others.form());
-        if (schema == null) {
-            index = others.shape().indexOf(property.fieldName());
-            declared = Primitives.box(others.shape().components().get(index).type());
-        } else {
-            index = schema.indexOf(property.name());
-            declared = schema.column(index).type().javaClass();
-        }
-        form = others.form().parts().get(index);
+        nested = null;
+        form = formIn(others);
         objectColumn = form instanceof RowForm.Column column && !column.type().isPrimitive() ? column : null;
-        declaredType = property.type() instanceof ValueType.Scalar scalar
-                        && Primitives.box(scalar.javaClass()) == declared
-                        && Primitives.box(form.valueType()) == declared
+        flagColumns.clear();
+        present = withoutFlags(form);
+        if (property != null && !property.mapping().isIdentity()) {
+            present = property.mapping().isPlainOptional() && present instanceof RowForm.OptionalOf optional
+                    ? withoutFlags(optional.content())
+                    : new RowForm.Unread();
+        }
+        declaredType = type instanceof ValueType.Scalar scalar
+                        && Primitives.box(scalar.javaClass()) == Primitives.box(present.valueType())
                 ? scalar.kind()
                 : null;
+        if (type instanceof ValueType.Row
+                && present instanceof RowForm.Struct struct
+                && struct.valueType() == type.javaClass()
+                && struct.hasPlainProperties()) {
+            nested = others.on(struct);
+        }
+    }
+
+    private RowForm formIn(RecordLoops others) {
+        if (property == null) {
+            return others.form();
+        }
+        Schema schema = SelectedRows.schemaOf(others.form());
+        return others.form()
+                .parts()
+                .get(schema == null ? others.shape().indexOf(property.fieldName()) : schema.indexOf(property.name()));
+    }
+
+    private RowForm withoutFlags(RowForm value) {
+        if (value instanceof RowForm.OrNull nullable) {
+            flagColumns.add(nullable.number());
+            return withoutFlags(nullable.form());
+        }
+        return value;
+    }
+
+    private void loadFlags(SelectedRows selected) {
+        hasNullFlags = !flagColumns.isEmpty();
+        if (hasNullFlags) {
+            selected.gather(flagColumns.get(0), flags);
+        }
+        for (int column = 1; column < flagColumns.size(); column++) {
+            selected.gather(flagColumns.get(column), first);
+            for (int i = 0; i < selected.size(); i++) {
+                flags[i] = first[i] == 0 ? 0 : flags[i];
+            }
+        }
     }
 
     private boolean loadWords(SelectedRows selected) {
-        RowForm present = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
-        hasNullFlags = form instanceof RowForm.OrNull;
         hasSecond = present instanceof RowForm.Logical words && words.second() >= 0;
         if (present instanceof RowForm.Logical logical) {
             if (logical.overflow() >= 0 && hasOverflow(selected, logical)) {
@@ -96,21 +150,58 @@ public final class FieldValues {
             if (hasSecond) {
                 selected.gather(logical.second(), second);
             }
+            return true;
         } else if (present instanceof RowForm.Column column) {
             Dictionary dictionary = selected.gather(column.number(), first);
-            strings = column.type() == String.class && dictionary.isUtf8() ? dictionary : null;
-            if (strings == null && !column.type().isPrimitive()) {
-                return false;
-            } else if (strings != null && dictionary.exceedsCache()) {
+            hasIds = column.type() == String.class && dictionary.isUtf8();
+            strings = hasIds ? dictionary : null;
+            if (hasIds && dictionary.exceedsCache()) {
                 prefetched += dictionary.prefetch(first, 0, selected.size());
             }
-        } else {
-            return false;
+            return hasIds || column.type().isPrimitive();
         }
-        if (form instanceof RowForm.OrNull nullable) {
-            selected.gather(nullable.number(), flags);
+        return false;
+    }
+
+    /** Returns the records that are not null, if they are split into columns; otherwise null. */
+    public @Nullable SelectedRows nestedRows() {
+        return nested == null ? null : Objects.requireNonNull(rows).nested(nested, index -> !isNull(index));
+    }
+
+    /**
+     * Returns the elements of all lists if they are in child vectors; otherwise null. Each list then has a {@link #listSize}.
+     */
+    public @Nullable SelectedRows elements() {
+        SelectedRows selected = Objects.requireNonNull(rows);
+        if (!(present instanceof RowForm.Column column && column.type() == List.class)) {
+            return null;
         }
-        return true;
+        Dictionary lists = selected.gather(column.number(), first);
+        if (!(lists.listElements() instanceof ListElements children)) {
+            return null;
+        }
+        hasIds = true;
+        int count = 0;
+        for (int i = 0; i < selected.size(); i++) {
+            int id = isNull(i) ? 0 : (int) first[i];
+            second[i] = lists.length(id);
+            if (lists.listSize(id) != second[i]) { // the scan has added it as an object
+                return null;
+            }
+            count = Math.addExact(count, listSize(i));
+        }
+        int[] positions = new int[count];
+        for (int i = 0, next = 0; next < count; i++) {
+            for (int element = 0; element < listSize(i); element++) {
+                positions[next++] = lists.start((int) first[i]) + element;
+            }
+        }
+        return new SelectedRows(children.rows(), positions, 0, count);
+    }
+
+    /** Returns the size of a list whose {@link #elements} were returned, or 0 for null. */
+    public int listSize(int index) {
+        return (int) second[index];
     }
 
     private boolean hasOverflow(SelectedRows selected, RowForm.Logical logical) {
@@ -132,12 +223,12 @@ public final class FieldValues {
 
     /** Returns false if no value is null. The values must have a word type. */
     public boolean mayHaveNulls() {
-        return hasNullFlags || strings != null;
+        return hasNullFlags || hasIds;
     }
 
-    /** Returns whether a value is null. The values must have a word type. */
+    /** Returns whether a value is null. The values must have a word type, {@link #nestedRows} or {@link #elements}. */
     public boolean isNull(int index) {
-        return (hasNullFlags && flags[index] == 0) || (strings != null && first[index] == 0);
+        return (hasNullFlags && flags[index] == 0) || (hasIds && first[index] == 0);
     }
 
     /** Returns whether a value is known to equal the one before it. */
@@ -166,14 +257,23 @@ public final class FieldValues {
         return strings;
     }
 
+    /** Returns the number of values. */
+    public int size() {
+        return Objects.requireNonNull(rows).size();
+    }
+
     /** Creates a value, in the form in which formats store it. */
     public @Nullable Object value(int index) {
-        RowForm.Column column = objectColumn;
-        if (column != null) {
-            return property.mapping().toStored(Objects.requireNonNull(rows).value(column, index));
+        Object value = declaredValue(Objects.requireNonNull(rows), index);
+        return property == null ? value : property.mapping().toStored(value);
+    }
+
+    private @Nullable Object declaredValue(SelectedRows selected, int index) {
+        if (objectColumn != null) {
+            return selected.value(objectColumn, index);
         } else if (objects == null) {
             objects = Objects.requireNonNull(records).on(form);
         }
-        return property.mapping().toStored(Objects.requireNonNull(rows).create(objects, index));
+        return selected.create(objects, index);
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.record.Schema;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a batch that go to one file: a range of the positions that passed the filters. Confined to the task's thread. */
@@ -87,6 +88,17 @@ public final class SelectedRows {
     /** Returns the exception that attributes a failure to the row at an index. */
     public FailedRowException failed(int index, RuntimeException cause) {
         return rows.failedAt(positions[from + index], cause);
+    }
+
+    /** Returns a part of the rows at some indexes. */
+    SelectedRows nested(RecordLoops part, IntPredicate isIncluded) {
+        int[] included = new int[size()];
+        int count = 0;
+        for (int index = 0; index < included.length; index++) {
+            included[count] = positions[from + index];
+            count += isIncluded.test(index) ? 1 : 0;
+        }
+        return new SelectedRows(rows.as(part), included, 0, count);
     }
 
     RecordLoops records() {

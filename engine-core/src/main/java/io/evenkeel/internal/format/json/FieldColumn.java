@@ -79,7 +79,7 @@ final class FieldColumn {
         }
 
         boolean isConverted() {
-            return !isElement && !property().mapping().isIdentity();
+            return !isElement && property().mapping().isConvertedInVectors();
         }
     }
 

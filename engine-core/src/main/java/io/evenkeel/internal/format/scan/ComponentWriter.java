@@ -11,6 +11,7 @@ import io.evenkeel.record.Row;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -138,8 +139,9 @@ public final class ComponentWriter {
         return isPresent == null ? null : isPresent.vector().open(rows);
     }
 
-    /** Sets the value of a row. */
-    public void set(int row, @Nullable Object object) {
+    /** Sets the value of a row. The content of a plain {@code Optional} may be given with or without it. */
+    public void set(int row, @Nullable Object given) {
+        Object object = given instanceof Optional<?> optional && !layout.isConverted() ? optional.orElse(null) : given;
         if (isNested()) {
             for (int i = 0; i < properties.size(); i++) {
                 properties.get(i).set(row, object == null ? null : propertyOf(object, i));

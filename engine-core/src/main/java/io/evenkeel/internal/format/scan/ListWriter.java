@@ -47,7 +47,7 @@ public final class ListWriter implements ListElements {
      * set or an array, the list is converted at once, because that may reject the row.
      */
     public void end(int row, int end, Property property) throws RowCreationException {
-        if (property.mapping().isIdentity()) {
+        if (!property.mapping().isConvertedInVectors()) {
             column.setList(row, end, this);
         } else {
             column.set(row, property.fromStored(Dictionary.list(this, size, end)));

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mapping of a reader's rows to columns. Records, beans and rows with a schema are split, also when they are
  * nested; numbers and logical types become words; lists of all these have child vectors; any other value is one column.
- * Immutable.
+ * An {@code Optional} has the layout of its content, and only the form of its row creates it. Immutable.
  *
  * @param form creates the value, which is null where a nested row is absent
  * @param component the position of the value in its row; null for the row itself, for elements and for the columns of a
@@ -115,9 +116,8 @@ public record ScanLayout(
             for (int i = 0; i < components.length; i++) {
                 Property property = rowClass.properties().get(i);
                 RecordShape.Component component = shape.components().get(components[i]);
-                layouts.add(value(
-                        property.type(), component.type(), property.mapping().isIdentity(), component));
-                forms[components[i]] = layouts.get(i).form();
+                layouts.add(property(property, component.type(), component));
+                forms[components[i]] = declaredForm(property, layouts.get(i));
             }
             enclosing.remove(shape.type());
             return new ScanLayout(
@@ -135,16 +135,28 @@ public record ScanLayout(
         }
 
         ScanLayout values(RowClass rowClass) {
-            List<ScanLayout> layouts = rowClass.properties().stream()
-                    .map(property -> value(
-                            property.type(),
-                            property.declaredClass(),
-                            property.mapping().isIdentity(),
-                            null))
-                    .toList();
-            RowForm form = new RowForm.Elements(
-                    Object[].class, layouts.stream().map(ScanLayout::form).toList());
-            return new ScanLayout(form, null, layouts, null, false, false);
+            List<ScanLayout> layouts = new ArrayList<>();
+            List<RowForm> forms = new ArrayList<>();
+            for (Property property : rowClass.properties()) {
+                ScanLayout layout = property(property, property.declaredClass(), null);
+                layouts.add(layout);
+                forms.add(declaredForm(property, layout));
+            }
+            return new ScanLayout(
+                    new RowForm.Elements(Object[].class, forms), null, List.copyOf(layouts), null, false, false);
+        }
+
+        private ScanLayout property(Property property, Class<?> declared, RecordShape.@Nullable Component component) {
+            TypeMapping mapping = property.mapping();
+            return value(
+                    property.type(),
+                    mapping.isPlainOptional() ? mapping.valueClass() : declared,
+                    !mapping.isConvertedInVectors(),
+                    component);
+        }
+
+        private static RowForm declaredForm(Property property, ScanLayout layout) {
+            return property.mapping().isPlainOptional() ? new RowForm.OptionalOf(layout.form()) : layout.form();
         }
 
         private ScanLayout value(

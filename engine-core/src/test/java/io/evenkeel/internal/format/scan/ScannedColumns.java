@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.TypeMapping;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,7 +22,7 @@ public final class ScannedColumns {
                         .valueOf(rows.get(row));
                 ComponentWriter column = vectors.root().property(i);
                 ListWriter list = column.list();
-                if (list != null && value instanceof List<?> elements) {
+                if (list != null && TypeMapping.storedForm(value) instanceof List<?> elements) {
                     for (int element = 0; element < elements.size(); element++) {
                         list.elements().set(list.size() + element, elements.get(element));
                     }
