@@ -9,11 +9,14 @@ import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -153,6 +156,70 @@ final class NestedPipelinesTest {
             check(FileFormat.PARQUET, some, Order.class, expected);
             check(FileFormat.PARQUET, some, Order.class, expected, "day");
             check(FileFormat.JSON, some, Order.class, expected);
+        }
+    }
+
+    record Delivery(long id, Optional<String> coupon, Optional<Place> pickup, Place from, Optional<LocalDate> due) {}
+
+    private static List<Delivery> deliveries(Order order) {
+        return order.items().stream()
+                .filter(Objects::nonNull)
+                .map(item -> new Delivery(order.id(), order.coupon(), order.pickup(), item.from(), item.due()))
+                .toList();
+    }
+
+    @Test
+    void anUnnestPassesOnRecordsAndOptionals() {
+        List<Delivery> expected = ALL.stream()
+                .filter(order -> order.items() != null && order.id() != 3_000)
+                .flatMap(order -> deliveries(order).stream())
+                .toList();
+        for (Dataset<Order> orders : scans) {
+            check(
+                    FileFormat.PARQUET,
+                    orders.filter(order -> order.items() != null && order.id() != 3_000)
+                            .flatMap(NestedPipelinesTest::deliveries),
+                    Delivery.class,
+                    expected);
+        }
+    }
+
+    record Stop(String sku, Optional<LocalDate> due, Place from) {}
+
+    record Route(long id, int day, List<Stop> stops, List<String> skus) {}
+
+    private static Route route(Order order) {
+        return order.items() == null
+                ? new Route(order.id(), order.day(), null, null)
+                : new Route(
+                        order.id(),
+                        order.coupon().isPresent() ? order.day() : 7,
+                        order.items().stream()
+                                .filter(Objects::nonNull)
+                                .map(item -> new Stop(item.sku() + "/" + item.quantity(), item.due(), item.from()))
+                                .toList(),
+                        order.items().stream()
+                                .filter(Objects::nonNull)
+                                .map(Item::sku)
+                                .sorted()
+                                .distinct()
+                                .collect(Collectors.toList()));
+    }
+
+    @Test
+    void collectedListsAreWrittenAndShuffled() {
+        List<Route> expected = ALL.stream().map(NestedPipelinesTest::route).toList();
+        for (Dataset<Order> orders : scans) {
+            Dataset<Route> routes = orders.map(NestedPipelinesTest::route);
+            check(FileFormat.PARQUET, routes, Route.class, expected);
+            check(FileFormat.PARQUET, routes, Route.class, expected, "day");
+            check(FileFormat.JSON, routes, Route.class, expected, "day");
+            List<Route> shuffled = routes.sortBy(Route::id).collect();
+            assertThat(shuffled).isEqualTo(expected);
+            assertThat(shuffled)
+                    .filteredOn(route -> route.skus() != null)
+                    .allMatch(
+                            route -> route.skus() instanceof ArrayList<?> && !(route.stops() instanceof ArrayList<?>));
         }
     }
 

@@ -35,8 +35,8 @@ final class CollectionCodecs {
 
         private final int number;
         private final String descriptor;
-        private final CodecRegistry registry;
         private final WrappedCollections wrapped;
+        final CodecRegistry registry;
         final ElementsCodec elements;
 
         CollectionCodec(int number, String descriptor, CodecRegistry registry, ElementsCodec elements) {
@@ -71,14 +71,9 @@ final class CollectionCodecs {
         }
 
         @Override
-        @SuppressWarnings("EnumOrdinal") // the stored number
         public final void write(Object value, ByteWriter out) {
             CollectionKind kind = CollectionKind.of(value);
-            if (kind != CollectionKind.MUTABLE) {
-                out.writeByte(KIND_FOLLOWS);
-                out.writeByte(0);
-                out.writeByte(kind.ordinal());
-            }
+            writeKind(kind, out);
             if (kind == CollectionKind.WRAPPER) {
                 wrapped.write(value, out);
             } else {
@@ -105,6 +100,15 @@ final class CollectionCodecs {
         @Override
         public final boolean canonical() {
             return false;
+        }
+
+        @SuppressWarnings("EnumOrdinal") // the stored number
+        static void writeKind(CollectionKind kind, ByteWriter out) {
+            if (kind != CollectionKind.MUTABLE) {
+                out.writeByte(KIND_FOLLOWS);
+                out.writeByte(0);
+                out.writeByte(kind.ordinal());
+            }
         }
 
         static CollectionKind readKind(ByteReader in) {
@@ -141,6 +145,25 @@ final class CollectionCodecs {
         @Override
         public Codec<Object> readElementCodec(ByteReader in) {
             return elements.readCodec(in);
+        }
+
+        @Override
+        public Header headerOf(List<?> example) {
+            Codec<Object> codec = registry.forValue(example.get(0));
+            ByteWriter reference = new ByteWriter(0);
+            registry.tags().writeReference(codec, reference);
+            return new ListHeader(CollectionKind.of(example), codec, reference.toByteArray());
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never modified
+    private record ListHeader(CollectionKind kind, Codec<Object> elementCodec, byte[] reference)
+            implements ListEncoding.Header {
+        @Override
+        public void write(int size, ByteWriter out) {
+            CollectionCodec.writeKind(kind, out);
+            out.writeVarInt(size);
+            out.writeBytes(reference, 0, reference.length);
         }
     }
 

@@ -32,6 +32,8 @@ final class Projection {
     /** The number of a column that is yet to be computed. */
     static final int COMPUTED = -1;
 
+    private static final int MAX_NESTED_COMPONENTS = 16;
+
     private final RowForm rows;
 
     /** The parts of the input that computed columns are chosen from. */
@@ -146,9 +148,7 @@ final class Projection {
         computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
         boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
         if (isKnown && (isNewBean(value) || (value instanceof Value.Choice choice && isRecord(choice)))) {
-            RecordShape shape = RecordShape.of(value.type());
-            return new Struct(
-                    shape, shape.components().stream().map(Projection::computed).toList());
+            return computedParts(value.type());
         }
         boolean mayBeNull = value instanceof Value.Choice;
         Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
@@ -157,17 +157,35 @@ final class Projection {
 
     private RowForm layout(Value value, RecordShape.Component component) {
         RowForm form = layout(value, component.type());
-        return form.equals(new Column(COMPUTED, Optional.class)) ? computed(component) : form;
+        return form.equals(new Column(COMPUTED, component.type())) ? computed(component) : form;
     }
 
     /** Returns the layout of a computed component. An {@code Optional} has the columns of the content that it declares. */
     private static RowForm computed(RecordShape.Component component) {
-        TypeMapping mapping = component.type() == Optional.class
-                ? TypeMapping.of(component.field().getGenericType())
-                : null;
-        return mapping != null && mapping.isPlainOptional()
-                ? new RowForm.OrNull(COMPUTED, new RowForm.OptionalOf(new Column(COMPUTED, mapping.valueClass())))
-                : new Column(COMPUTED, component.type());
+        return TypeMapping.contentOf(component.field())
+                .<RowForm>map(content -> new RowForm.OrNull(COMPUTED, new RowForm.OptionalOf(computed(content))))
+                .orElseGet(() -> computed(component.type()));
+    }
+
+    /** A small record of immutable values is split. */
+    private static RowForm computed(Class<?> type) {
+        List<RecordShape.Component> components =
+                type.isRecord() && RecordLoops.of(type).isPresent()
+                        ? RecordShape.of(type).components()
+                        : List.of();
+        return components.isEmpty()
+                        || components.size() > MAX_NESTED_COMPONENTS
+                        || !components.stream()
+                                .allMatch(component -> ComputedColumns.canHold(
+                                        TypeMapping.contentOf(component.field()).orElse(component.type())))
+                ? new Column(COMPUTED, type)
+                : new RowForm.OrNull(COMPUTED, computedParts(type));
+    }
+
+    private static Struct computedParts(Class<?> type) {
+        RecordShape shape = RecordShape.of(type);
+        return new Struct(
+                shape, shape.components().stream().map(Projection::computed).toList());
     }
 
     /** Returns the layout of the one record or {@code Row} that a value is unless it is null; null for any other choice. */

@@ -34,6 +34,7 @@ public final class Fold {
     private final int ordinal;
 
     private final Input list;
+    private final Value firstIndex;
     private final List<Class<?>> types;
     private final List<Value> initial;
     private final Step step;
@@ -43,12 +44,14 @@ public final class Fold {
     Fold(
             int ordinal,
             Input list,
+            Value firstIndex,
             List<Class<?>> types,
             List<Value> initial,
             Step step,
             @Nullable ElementCollector collector) {
         this.ordinal = ordinal;
         this.list = list;
+        this.firstIndex = firstIndex;
         this.types = List.copyOf(types);
         this.initial = List.copyOf(initial);
         this.step = step;
@@ -58,6 +61,11 @@ public final class Fold {
     /** Returns the list, which is not null. */
     public Input list() {
         return list;
+    }
+
+    /** Returns the index of the first element that it goes through. There are none if that is outside the list. */
+    public Value firstIndex() {
+        return firstIndex;
     }
 
     /** Returns the types of the variables. Each is a primitive type or a single value, except that of a collected value. */
@@ -136,6 +144,7 @@ public final class Fold {
         return other instanceof Fold fold
                 && ordinal == fold.ordinal
                 && list.equals(fold.list)
+                && firstIndex.equals(fold.firstIndex)
                 && types.equals(fold.types)
                 && initial.equals(fold.initial)
                 && step.equals(fold.step)

@@ -18,12 +18,18 @@ final class FoldBuilder {
     private final Input list;
     private final List<Class<?>> types = new ArrayList<>();
     private final List<Value> initial = new ArrayList<>();
+    private Value firstIndex = new Value.Constant(0, int.class);
     private @Nullable Fold fold;
 
     FoldBuilder(ExecutionPath path, Input list) {
         this.path = path;
         this.list = list;
         declare(int.class, new Value.Constant(0, int.class));
+    }
+
+    /** Makes the fold skip the elements before an index. */
+    void startAt(Value index) {
+        firstIndex = index;
     }
 
     /** Adds a variable, and returns its index. */
@@ -69,7 +75,7 @@ final class FoldBuilder {
     /** Completes the fold. It is evaluated even if no result is used, since a step may fail. */
     void finish(Fold.Step step, @Nullable ElementCollector collector) {
         ExpressionBuilder expressions = Objects.requireNonNull(path.expressions);
-        fold = new Fold(expressions.nextFold(), list, types, initial, step, collector);
+        fold = new Fold(expressions.nextFold(), list, firstIndex, types, initial, step, collector);
         expressions.addRoot(fold.result(STATUS));
     }
 

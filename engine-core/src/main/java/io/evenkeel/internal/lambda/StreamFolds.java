@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.ElementCollector.Barrier;
 import io.evenkeel.internal.lambda.ElementCollector.Terminal;
 import io.evenkeel.internal.lambda.StreamStep.Reduction;
@@ -17,6 +18,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collector;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +48,13 @@ final class StreamFolds {
         if (pipeline != null) {
             return pipeline.call(method, arguments.subList(1, arguments.size()));
         }
-        Class<?> elements = method.getName().equals("stream") ? path.findings.elementType(receiver) : null;
-        return elements == null || path.findings.isNullable(receiver)
-                ? null
-                : new Pipeline((Input) receiver, elements).stream();
+        boolean isGet = method.getName().equals("get") && arguments.size() == 2;
+        Class<?> elements = isGet || method.getName().equals("stream") ? path.findings.elementType(receiver) : null;
+        if (elements == null || path.findings.isNullable(receiver)) {
+            return null;
+        }
+        pipeline = new Pipeline((Input) receiver, elements);
+        return isGet ? pipeline.elementAt(arguments.get(1)) : pipeline.stream();
     }
 
     private @Nullable Value ofFactory(String name, List<Value> arguments) {
@@ -90,6 +95,15 @@ final class StreamFolds {
             return stream;
         }
 
+        /** Returns the result of {@link List#get}, or null if that throws. */
+        @Nullable
+        Value elementAt(Value index) {
+            fold.startAt(index);
+            return optional(Reduction.FIRST, null) instanceof OptionalOf found && !found.equals(OptionalOf.EMPTY)
+                    ? found.value()
+                    : null;
+        }
+
         @Nullable
         Value call(Method method, List<Value> operands) {
             String name = method.getName();
@@ -120,7 +134,7 @@ final class StreamFolds {
                 case "max" -> optional(Reduction.MAX, stage);
                 case "reduce" ->
                     operands.size() == 1
-                            ? optional(Reduction.REDUCE, stage)
+                            ? optional(Reduction.REDUCE_FROM_FIRST, stage)
                             : operands.size() == 2 && LogicalType.isSingleValue(type)
                                     ? reduce(Reduction.REDUCE, stage, type, operands.get(0))
                                     : null;
@@ -178,15 +192,32 @@ final class StreamFolds {
 
         private @Nullable Value optional(Reduction reduction, @Nullable Stage function) {
             if (!LogicalType.isSingleValue(type)) {
-                return null;
+                return optionalRecord(reduction, function);
             }
-            Value result = reduce(
-                    reduction == Reduction.REDUCE ? Reduction.REDUCE_FROM_FIRST : reduction,
-                    function,
-                    Primitives.box(type),
-                    Special.NULL);
+            Value result = reduce(reduction, function, Primitives.box(type), Special.NULL);
             result = result != Special.NULL && type.isPrimitive() ? cast(result, type) : result;
             return result == null ? null : new OptionalOf(result);
+        }
+
+        /** A record of single values has a variable that is 0 until one is found, and one for each component. */
+        private @Nullable Value optionalRecord(Reduction reduction, @Nullable Stage function) {
+            List<RecordShape.Component> components =
+                    RecordShape.isPlain(type) ? RecordShape.of(type).components() : List.of();
+            if (components.isEmpty()
+                    || !components.stream().allMatch(component -> LogicalType.isSingleValue(component.type()))) {
+                return null;
+            }
+            int isFound = fold.declare(int.class, new Constant(0, int.class));
+            components.forEach(component -> fold.declare(component.type(), Special.UNREAD));
+            finish(reduction, function, null);
+            if (path.holds(fold.result(isFound), sign -> sign == 0)) {
+                return OptionalOf.EMPTY;
+            }
+            return new OptionalOf(new Value.Struct(
+                    type,
+                    IntStream.rangeClosed(1, components.size())
+                            .mapToObj(i -> fold.result(isFound + i))
+                            .toList()));
         }
 
         private @Nullable Value average() {

@@ -82,12 +82,42 @@ record StreamStep(
                 if (reduction == Reduction.FIRST) {
                     variables.set(FoldBuilder.STATUS, ONE);
                 }
-                Value result = reduction == Reduction.FIRST || path.isNull(variables.get(last))
-                        ? value
-                        : combine(calls, calls.values.convert(variables.get(last), type), value);
-                yield result != null && !path.isNull(result) && store(calls, variables, last, result);
+                Value earlier = reduction == Reduction.FIRST ? null : found(calls, variables);
+                Value result = earlier == null ? value : combine(calls, earlier, value);
+                yield result != null
+                        && !path.isNull(result)
+                        && (type.isRecord()
+                                ? storeRecord(calls, variables, result)
+                                : store(calls, variables, last, result));
             }
         };
+    }
+
+    /** Returns the result of the earlier elements; null if there are none. */
+    private @Nullable Value found(Calls calls, List<Value> variables) {
+        ExecutionPath path = Objects.requireNonNull(calls.findings.path);
+        if (!type.isRecord()) {
+            Value last = variables.get(variables.size() - 1);
+            return path.isNull(last) ? null : calls.values.convert(last, type);
+        }
+        int first = variables.size() - PartsRead.accessors(type).size();
+        return path.holds(variables.get(first - 1), sign -> sign == 0)
+                ? null
+                : new Value.Struct(type, variables.subList(first, variables.size()));
+    }
+
+    private boolean storeRecord(Calls calls, List<Value> variables, Value record) {
+        List<String> accessors = PartsRead.accessors(type);
+        int first = variables.size() - accessors.size();
+        variables.set(first - 1, ONE);
+        boolean isStored = record.type() == type;
+        for (int i = 0; i < accessors.size() && isStored; i++) {
+            Value part = record instanceof Value.Input input
+                    ? input.part(accessors.get(i), variables.get(first + i).type())
+                    : record instanceof Value.Struct struct ? struct.parts().get(i) : null;
+            isStored = store(calls, variables, first + i, part);
+        }
+        return isStored;
     }
 
     private Value call(Calls calls, Value... arguments) {

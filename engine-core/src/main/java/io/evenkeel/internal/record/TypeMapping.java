@@ -1,6 +1,7 @@
 package io.evenkeel.internal.record;
 
 import java.lang.reflect.Array;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -117,6 +118,12 @@ public record TypeMapping(
     /** Returns whether vectors hold other values than the stored ones. They hold the content of a plain {@code Optional}. */
     public boolean isConvertedInVectors() {
         return !isIdentity() && !isPlainOptional();
+    }
+
+    /** Returns the class of the content if a field is a {@linkplain #isPlainOptional plain} {@code Optional}. */
+    public static Optional<Class<?>> contentOf(Field field) {
+        TypeMapping mapping = field.getType() == Optional.class ? of(field.getGenericType()) : ANY;
+        return mapping.isPlainOptional() ? Optional.of(mapping.valueClass) : Optional.empty();
     }
 
     /** Converts a single value without a declared type, such as one in a map or a condition, to its stored form. */

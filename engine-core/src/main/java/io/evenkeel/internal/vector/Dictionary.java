@@ -7,10 +7,8 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.Utf8Strings;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A value that the codec does not cover is stored as its object. Such a dictionary is no longer {@linkplain
  * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes them. So is
- * one of a scan's lists, which are offsets into child vectors. It is valid as long as its batch, and confined to one
+ * one of lists that are offsets into child vectors. It is valid as long as its batch, and confined to one
  * thread.
  *
  * <p>The class is long because every way to add or read an entry works on its arrays directly, once per row.
@@ -69,7 +67,7 @@ public final class Dictionary {
     private boolean hasOtherBytes;
 
     /** Reads the child vectors of lists; null if there are none. */
-    private @Nullable IntFunction<@Nullable Object> elements;
+    private @Nullable ChildValues elements;
 
     private int lists;
 
@@ -187,9 +185,8 @@ public final class Dictionary {
      * Adds a list without creating it, and returns its id. The offsets of lists are positions in their child vectors.
      *
      * @param end the position after its last element; the first one follows those of the previous list
-     * @param child returns the element at a position
      */
-    int addList(int end, IntFunction<@Nullable Object> child) {
+    public int addList(int end, ChildValues child) {
         hasUnencoded = true;
         elements = child;
         lists++;
@@ -197,13 +194,33 @@ public final class Dictionary {
     }
 
     /** Returns the reader of the child vectors if nearly all entries are lists in them; otherwise null. */
-    public @Nullable IntFunction<@Nullable Object> listElements() {
+    public @Nullable ChildValues listElements() {
         return size - 1 - lists <= size / 16 ? elements : null;
     }
 
     /** Returns the size of a list, or 0 for null. It exceeds {@link #length(int)} if a scan has added the list as an object. */
     public int listSize(int id) {
         return id < objects.length && objects[id] instanceof List<?> list ? list.size() : length(id);
+    }
+
+    /** Returns the positions in the child vectors of all elements of the first lists; null if a list was added as an object. */
+    public int @Nullable [] elementPositions(long[] ids, int count) {
+        int total = 0;
+        for (int row = 0; row < count; row++) {
+            int id = (int) ids[row];
+            if (listSize(id) != length(id)) {
+                return null;
+            }
+            total = Math.addExact(total, length(id));
+        }
+        int[] positions = new int[total];
+        for (int row = 0, next = 0; next < total; row++) {
+            int id = (int) ids[row];
+            for (int position = offsets[id]; position < offsets[id + 1]; position++) {
+                positions[next++] = position;
+            }
+        }
+        return positions;
     }
 
     /** Adds the next value of a reader of encoded rows, and returns its id. */
@@ -533,7 +550,7 @@ public final class Dictionary {
     private @Nullable Object materialize(int id) {
         if (elements != null) {
             objects = objects.length > id ? objects : Arrays.copyOf(objects, offsets.length);
-            objects[id] = list(elements, offsets[id], offsets[id + 1]);
+            objects[id] = elements.list(offsets[id], offsets[id + 1]);
             return objects[id];
         }
         Object value = decode(id);
@@ -546,15 +563,6 @@ public final class Dictionary {
             known[id] = value;
         }
         return value;
-    }
-
-    /** Returns an unmodifiable list of the elements at a range of positions. */
-    public static List<@Nullable Object> list(IntFunction<@Nullable Object> elements, int from, int to) {
-        @Nullable Object[] values = new Object[to - from];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = elements.apply(from + i);
-        }
-        return Collections.unmodifiableList(Arrays.asList(values));
     }
 
     /** Returns a new object for an encoded entry, or null for id 0. */

@@ -45,6 +45,15 @@ public final class Vector {
         return vectors;
     }
 
+    /** Returns new vectors with the rows of others at some positions. The dictionaries are shared. */
+    public static Vector[] picked(Vector[] columns, int[] positions, int count) {
+        Vector[] picked = array(columns.length);
+        for (int column = 0; column < picked.length; column++) {
+            picked[column].pick(columns[column], positions, 0, count);
+        }
+        return picked;
+    }
+
     /** Returns the word of a row. */
     public long get(int row) {
         load();

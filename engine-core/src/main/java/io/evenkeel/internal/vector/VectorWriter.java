@@ -7,7 +7,6 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -264,7 +263,7 @@ public final class VectorWriter {
     }
 
     /** Sets a row in a flat column of lists to the elements of child vectors from the end of the previous list up to a position. */
-    public void setList(int row, int end, IntFunction<@Nullable Object> elements) {
+    public void setList(int row, int end, ChildValues elements) {
         setWord(row, dictionary.addList(end, elements));
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
@@ -36,6 +37,9 @@ final class BatchProjection {
 
     /** Created when the first object is encoded. */
     private @Nullable ColumnWriter writer;
+
+    /** Created for the first lists in child vectors. */
+    private @Nullable ListEncoder lists;
 
     BatchProjection(RecordLoops records, RowForm form, Batch into) {
         this.records = records;
@@ -156,17 +160,28 @@ final class BatchProjection {
         return true;
     }
 
-    /** Gathers ids and shares their dictionary. Returns false if its encoding is not that of the type. */
+    /** Gathers ids and shares their dictionary, or encodes lists from their child vectors. Returns false if its encoding is not that of the type. */
     private boolean takeIds(Vector source, int[] positions, int count) {
         RowType value = into.rowType().withoutNull();
         if (source.dictionary().size() == 1 && isNullable()) {
             into.blank();
             return true;
-        } else if (value.kind() != RowType.Kind.ENCODED || !source.dictionary().isEncodedBy(value.ownCodec())) {
+        } else if (value.kind() != RowType.Kind.ENCODED) {
+            return false;
+        }
+        boolean isEncoded = source.dictionary().isEncodedBy(value.ownCodec());
+        if (!isEncoded && (source.dictionary().listElements() == null || !(value.codec() instanceof ListEncoding))) {
             return false;
         }
         Vector ids = into.column(into.columns() - 1);
         ids.pick(source, positions, 0, count);
+        if (!isEncoded) {
+            lists = lists == null ? new ListEncoder(value.ownCodec()) : lists;
+            if (!lists.encode(ids, count)) {
+                ids.use(null);
+                return false;
+            }
+        }
         boolean hasNull = ids.hasZero(count);
         if (isNullable() && hasNull) {
             into.column(0).markPresent(ids, count);

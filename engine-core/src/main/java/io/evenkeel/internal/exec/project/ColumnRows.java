@@ -121,6 +121,17 @@ public final class ColumnRows {
                 source, known, extended, from, end, others, given, given == null ? null : given.assembler(), listener);
     }
 
+    /** Returns the same rows for code that only reads them. Mutable values that no step has decoded stay encoded. */
+    public ColumnRows readOnly() {
+        Vector[] encoded = columns.clone();
+        for (int column = 0; column < encoded.length; column++) {
+            if (encoded[column].loader() instanceof MutableColumn pending) {
+                encoded[column] = pending.encoded().unshared(pending.rows());
+            }
+        }
+        return with(encoded, steps, rows);
+    }
+
     /** Returns the same positions without steps, in another form over the same columns. */
     public ColumnRows as(RecordLoops form) {
         return with(columns, List.of(), form);
@@ -143,12 +154,7 @@ public final class ColumnRows {
 
     /** Returns a copy of the rows of a source at some positions. The dictionaries are shared. */
     public ColumnRows only(int[] positions, int count) {
-        Vector[] picked = new Vector[columns.length];
-        for (int column = 0; column < picked.length; column++) {
-            picked[column] = new Vector();
-            picked[column].pick(columns[column], positions, 0, count);
-        }
-        return new ColumnRows(source, picked, count, known);
+        return new ColumnRows(source, Vector.picked(columns, positions, count), count, known);
     }
 
     /** Returns whether other rows have the same form and steps, so that the same loops apply. */

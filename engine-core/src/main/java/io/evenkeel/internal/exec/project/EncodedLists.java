@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the lists of a shuffled column into child vectors, as a scan has them, without creating lists or elements. It
  * takes a batch of elements at a time. Confined to the task's thread.
  */
-final class EncodedLists implements ListElements {
+public final class EncodedLists implements ListElements {
     private final ByteReader in = new ByteReader();
     private final VectorWriter lists = new VectorWriter(List.class, VectorWriter.Usage.FLAT, new ObjectSizes());
     private Vector encoded = new Vector();
@@ -37,9 +37,9 @@ final class EncodedLists implements ListElements {
     }
 
     /** Starts on a batch. Returns false if the type of the elements is still unknown after the rows at some positions. */
-    boolean open(Vector source, int[] positions, int count) {
+    boolean open(Vector source, int[] positions, int from, int to) {
         encoded = source;
-        for (int i = 0; elements == null && i < count; i++) {
+        for (int i = from; elements == null && i < to; i++) {
             if (encoded.get(positions[i]) != 0 && readSize(positions[i]) > 0) {
                 expect(encoding().readElementCodec(in));
             }
@@ -70,10 +70,32 @@ final class EncodedLists implements ListElements {
      * one counts as an element. Returns the index after the last.
      */
     int read(int[] positions, int from, int to) {
+        return read(
+                positions,
+                from,
+                to,
+                Batch.maxRows(Objects.requireNonNull(elements).columns()));
+    }
+
+    /** Returns the lists of an encoded vector at {@code positions[from..to)} in child vectors; null unless it can read all. */
+    public @Nullable Vector decode(Vector source, int[] positions, int from, int to) {
+        boolean isRead = open(source, positions, from, to)
+                && read(
+                                positions,
+                                from,
+                                to,
+                                Batch.MAX_BYTES
+                                        / Objects.requireNonNull(elements).columns()
+                                        / Long.BYTES)
+                        == to;
+        return isRead ? lists() : null;
+    }
+
+    private int read(int[] positions, int from, int to, int maxElements) {
         Batch into = Objects.requireNonNull(elements);
         into.size(0);
         lists.nextBatch(0);
-        int room = Batch.maxRows(into.columns());
+        int room = maxElements;
         long bytes = 0;
         int index = from;
         for (; index < to && bytes < Batch.MAX_BYTES; index++) {
@@ -115,7 +137,7 @@ final class EncodedLists implements ListElements {
     }
 
     @Override
-    public Object apply(int position) {
+    public Object element(int position) {
         return rows().row(position);
     }
 }

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +38,9 @@ final class FoldKernel implements VectorProgram.Step {
     private final FunctionResources resources;
     private final RowForm rowForm;
     private final int lists;
+
+    /** The register with the index of the first element. */
+    private final int firstIndexes;
 
     /** The form of each variable, and of all. */
     private final List<RowForm> forms = new ArrayList<>();
@@ -81,21 +83,23 @@ final class FoldKernel implements VectorProgram.Step {
         this.resources = compiler.resources;
         this.rowForm = compiler.rows;
         this.lists = compiler.lists(compiler.find(fold.list()));
-        AtomicInteger width = new AtomicInteger();
-        fold.types().forEach(type -> forms.add(CollectedValues.formOf(type, width, 0)));
+        this.firstIndexes = compiler.word(fold.firstIndex());
+        ResultForms layout = new ResultForms(0);
+        fold.types().forEach(type -> forms.add(layout.ofType(type)));
+        int width = layout.end();
         RowForm rest = new RowForm.Unread();
         for (int i = forms.size() - 1; i >= 0; i--) {
             rest = Struct.pair(forms.get(i), rest);
         }
         this.variables = rest;
-        resources.reserve(OWN_REGISTERS * (1 + width.get()));
+        resources.reserve(OWN_REGISTERS * (1 + width));
 
         ElementCollector collector = fold.collector();
-        int carriedWidth = collector == null ? width.get() : ((Column) forms.get(forms.size() - 2)).number();
+        int carriedWidth = collector == null ? width : ((Column) forms.get(forms.size() - 2)).number();
         this.collected =
                 collector == null ? null : new CollectedValues(collector, carriedWidth, forms.get(forms.size() - 1));
         ResultProgram first =
-                new ResultProgram(compiler, new Trace(List.of(), fold.initial(), List.of()), variables, 0, width.get());
+                new ResultProgram(compiler, new Trace(List.of(), fold.initial(), List.of()), variables, 0, width);
         this.initial = IntStream.range(0, carriedWidth).map(first::output).toArray();
         this.carried = Vector.array(carriedWidth);
         this.ended = new MergedResults(Arrays.asList(variables.types()).subList(0, carriedWidth));
@@ -143,9 +147,9 @@ final class FoldKernel implements VectorProgram.Step {
         VectorizedFunction function = stepFor(all.records().form());
         ended.clear();
         endedBytes = 0;
-        int found = start(offsets, registers[lists].words(count), count);
+        int found = start(offsets, registers[lists].words(count), registers[firstIndexes].words(count), count);
         if (collected != null) {
-            collected.start(children, ends, count);
+            collected.start(count);
         }
         Vector[] state = Arrays.stream(initial).mapToObj(i -> registers[i]).toArray(Vector[]::new);
         advance(state, found, 0);
@@ -170,7 +174,7 @@ final class FoldKernel implements VectorProgram.Step {
     }
 
     /** Starts all lists, and returns how many have elements. */
-    private int start(Dictionary offsets, long[] ids, int count) {
+    private int start(Dictionary offsets, long[] ids, long[] skipped, int count) {
         System.arraycopy(resources.allRows, 0, rows, 0, count);
         System.arraycopy(program.positions(), 0, positions, 0, count);
         active = count;
@@ -181,8 +185,9 @@ final class FoldKernel implements VectorProgram.Step {
             if (length == 0 && offsets.listSize(id) > 0) { // the scan has added it as an object
                 resources.declined.add(positions[row]);
             }
-            children[row] = offsets.start(id);
-            ends[row] = children[row] + length;
+            ends[row] = offsets.start(id) + length;
+            length = skipped[row] < 0 ? 0 : (int) Math.max(0, length - skipped[row]);
+            children[row] = ends[row] - length;
             continuing[found] = row;
             ending[row - found] = row;
             found += -length >>> (Integer.SIZE - 1);
@@ -212,7 +217,7 @@ final class FoldKernel implements VectorProgram.Step {
             for (int column = 0; column < last.length; column++) {
                 last[column].pick(state[column], ending, 0, done);
                 if (last[column].dictionary().isFlat()) {
-                    copyStrings(last[column], done);
+                    endedBytes += MergedResults.detachStrings(last[column], done, Batch.MAX_BYTES - endedBytes);
                 }
             }
             for (int i = 0; i < done; i++) {
@@ -231,20 +236,6 @@ final class FoldKernel implements VectorProgram.Step {
             ends[i] = ends[from];
         }
         active = remaining;
-    }
-
-    /** Copies the strings of lists that have ended, so that they do not retain those of the whole round. */
-    private void copyStrings(Vector ids, int count) {
-        Dictionary all = ids.dictionary();
-        long length = MergedResults.length(all, ids.words(count), count);
-        endedBytes += length;
-        NotVectorizableException.unless(all.isUtf8() && endedBytes <= Batch.MAX_BYTES);
-        Dictionary own = Dictionary.flat(Concatenation.STRINGS, count, (int) length);
-        long[] words = ids.open(count);
-        for (int i = 0; i < count; i++) {
-            words[i] = words[i] == 0 ? 0 : own.add(all, (int) words[i]);
-        }
-        ids.use(own);
     }
 
     /** Returns the columns of a round: those of the rows, of the elements, and of the variables. */

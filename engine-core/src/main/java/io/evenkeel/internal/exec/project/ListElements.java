@@ -1,10 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
+import io.evenkeel.internal.vector.ChildValues;
 
-/** The child vectors of a scan's lists. As a function, it creates the element at a position. */
-public interface ListElements extends IntFunction<@Nullable Object> {
+/** The child vectors of the lists that a scan has read, or a function has collected. */
+public interface ListElements extends ChildValues {
     /** Returns the elements of all lists in the current batch. */
     ColumnRows rows();
 }

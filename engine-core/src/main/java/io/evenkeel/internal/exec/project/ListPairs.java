@@ -46,7 +46,7 @@ final class ListPairs extends ElementPairs {
         Vector source = EncodedLists.sourceOf(ids);
         decodes = source != null;
         if (source != null) {
-            elements = encoded.open(source, positions, count) ? encoded.rows() : null;
+            elements = encoded.open(source, positions, 0, count) ? encoded.rows() : null;
         } else {
             elements = ids.dictionary().listElements() instanceof ListElements vectors ? vectors.rows() : null;
         }

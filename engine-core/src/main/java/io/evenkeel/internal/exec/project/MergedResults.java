@@ -42,10 +42,9 @@ final class MergedResults {
 
     /** Adds the rows at some positions of whole columns, in place of any earlier results for them. */
     void replace(Vector[] columns, int[] positions) {
-        Vector[] picked = new Vector[columns.length];
+        Vector[] picked = Vector.picked(columns, positions, positions.length);
         for (int column = 0; column < picked.length; column++) {
-            picked[column] = new Vector();
-            picked[column].pick(columns[column], positions, 0, positions.length);
+
             picked[column].settle(positions.length);
             NotVectorizableException.unless(types.get(column) == String.class
                     || types.get(column) == List.class
@@ -141,19 +140,47 @@ final class MergedResults {
         return all;
     }
 
+    /** Returns whether a path returns the lists of a column in another one too, where they must be the same objects. */
+    private boolean isAliased(int column) {
+        return parts.stream().anyMatch(part -> {
+            Dictionary lists = part.columns()[column].dictionary();
+            return lists.size() > 1
+                    && Arrays.stream(part.columns())
+                                    .filter(other -> other.dictionary() == lists)
+                                    .count()
+                            > 1;
+        });
+    }
+
     private Dictionary copyLists(int column, long[] ids) {
-        Dictionary all = Dictionary.flat(null, filled, 0);
+        ListConcatenation all = new ListConcatenation(filled, !isAliased(column));
         for (Part part : parts) {
-            for (int row = 0; row < part.count(); row++) {
-                Object list = part.columns()[column].value(row);
-                ids[part.positions()[row]] = list == null ? 0 : all.addObject(list);
-            }
+            all.add(part.columns()[column], part.positions(), part.count(), ids);
         }
-        return all;
+        return all.finish();
+    }
+
+    /**
+     * Copies the first strings of a vector if its dictionary is flat, so that they do not retain all others. Returns their
+     * length together, which must not exceed a limit.
+     */
+    static long detachStrings(Vector ids, int count, long maxLength) {
+        Dictionary all = ids.dictionary();
+        long length = length(all, ids.words(count), count);
+        NotVectorizableException.unless(all.isUtf8() && length <= maxLength);
+        if (all.isFlat()) {
+            Dictionary own = Dictionary.flat(Concatenation.STRINGS, count, (int) length);
+            long[] words = ids.open(count);
+            for (int i = 0; i < count; i++) {
+                words[i] = words[i] == 0 ? 0 : own.add(all, (int) words[i]);
+            }
+            ids.use(own);
+        }
+        return length;
     }
 
     /** Returns the length of the first strings together. */
-    static long length(Dictionary strings, long[] ids, int count) {
+    private static long length(Dictionary strings, long[] ids, int count) {
         long bytes = 0;
         for (int row = 0; row < count; row++) {
             bytes += strings.length((int) ids[row]);

@@ -1,20 +1,15 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
-import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Vector;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,32 +64,11 @@ public final class UnnestedRows {
     /** Returns the evaluator for results like an example; empty unless they are single values or records of such. */
     public static Optional<UnnestedRows> of(
             ColumnRows rows, ElementPairs elements, SerializableFunction<Object, Object> expansion, Object example) {
-        return Optional.ofNullable(formOf(Object.class, example, new AtomicInteger(1), 0))
-                .map(form -> new UnnestedRows(rows, elements, expansion, form));
-    }
-
-    private static @Nullable RowForm formOf(
-            Class<?> declared, @Nullable Object example, AtomicInteger columns, int depth) {
-        Class<?> type = declared == Object.class && example != null ? example.getClass() : declared;
-        if (columns.get() + depth > VectorizedFunction.MAX_COLUMNS) {
-            return null;
-        } else if (LogicalType.isSingleValue(type)) {
-            // The numbers of a pair are hardly ever null, and are cheaper without a flag.
-            return RowForm.ofDeclared(
-                    declared == Object.class ? Primitives.unbox(type) : type, columns::getAndIncrement);
-        } else if (example == null || RecordLoops.of(type).isEmpty()) {
-            return null;
+        try {
+            return Optional.of(new UnnestedRows(rows, elements, expansion, new ResultForms(1).like(example)));
+        } catch (NotVectorizableException e) {
+            return Optional.empty();
         }
-        RecordShape shape = RecordShape.of(type);
-        List<RowForm> parts = new ArrayList<>();
-        for (RecordShape.Component component : shape.components()) {
-            RowForm part = formOf(component.type(), component.valueOf(example), columns, depth + 1);
-            if (part == null) {
-                return null;
-            }
-            parts.add(part);
-        }
-        return new Struct(shape, parts);
     }
 
     /** Returns whether the elements of the open batch have the form that it was created for. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.EncodedLists;
 import io.evenkeel.internal.exec.project.ListElements;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
@@ -40,6 +41,9 @@ public final class FieldValues {
 
     private final List<Integer> flagColumns = new ArrayList<>();
     private @Nullable RecordLoops nested;
+
+    /** Created for the first lists. */
+    private @Nullable EncodedLists decoder;
 
     /** The form, if it is one column of objects, which are read without generated code. */
     private RowForm.@Nullable Column objectColumn;
@@ -176,27 +180,18 @@ public final class FieldValues {
         if (!(present instanceof RowForm.Column column && column.type() == List.class)) {
             return null;
         }
-        Dictionary lists = selected.gather(column.number(), first);
+        decoder = decoder == null ? new EncodedLists() : decoder;
+        Dictionary lists = selected.gatherLists(column.number(), decoder, first);
         if (!(lists.listElements() instanceof ListElements children)) {
             return null;
         }
         hasIds = true;
-        int count = 0;
         for (int i = 0; i < selected.size(); i++) {
-            int id = isNull(i) ? 0 : (int) first[i];
-            second[i] = lists.length(id);
-            if (lists.listSize(id) != second[i]) { // the scan has added it as an object
-                return null;
-            }
-            count = Math.addExact(count, listSize(i));
+            first[i] = isNull(i) ? 0 : first[i];
+            second[i] = lists.length((int) first[i]);
         }
-        int[] positions = new int[count];
-        for (int i = 0, next = 0; next < count; i++) {
-            for (int element = 0; element < listSize(i); element++) {
-                positions[next++] = lists.start((int) first[i]) + element;
-            }
-        }
-        return new SelectedRows(children.rows(), positions, 0, count);
+        int[] positions = lists.elementPositions(first, selected.size());
+        return positions == null ? null : new SelectedRows(children.rows().readOnly(), positions, 0, positions.length);
     }
 
     /** Returns the size of a list whose {@link #elements} were returned, or 0 for null. */

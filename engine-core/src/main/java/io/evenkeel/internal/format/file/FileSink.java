@@ -71,7 +71,7 @@ abstract class FileSink<T> implements ColumnSink {
     }
 
     private void write(ColumnRows rows, int[] positions, int count) throws Exception {
-        SelectedRows selected = new SelectedRows(rows, positions, 0, count);
+        SelectedRows selected = new SelectedRows(rows.readOnly(), positions, 0, count);
         if (rowColumns == null || rowColumns.accepts(rows.columns(), positions, count)) {
             writeAll(selected);
         } else {

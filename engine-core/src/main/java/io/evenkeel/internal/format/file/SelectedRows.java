@@ -4,8 +4,10 @@ import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.EncodedLists;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Schema;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +118,22 @@ public final class SelectedRows {
 
     /** Copies the words of a column into an array, and returns their dictionary. */
     Dictionary gather(int column, long[] into) {
-        rows.columns()[column].gather(positions, from, to, into);
-        return rows.columns()[column].dictionary();
+        return gather(rows.columns()[column], into);
+    }
+
+    /** Does the same for a column of lists, which are decoded into child vectors if possible. */
+    Dictionary gatherLists(int column, EncodedLists decoder, long[] into) {
+        Vector lists = rows.columns()[column];
+        // Only a flat dictionary has no objects, which a function may have modified.
+        Vector decoded =
+                lists.dictionary().listEncoding() != null && lists.dictionary().isFlat()
+                        ? decoder.decode(lists, positions, from, to)
+                        : null;
+        return gather(decoded == null ? lists : decoded, into);
+    }
+
+    private Dictionary gather(Vector column, long[] into) {
+        column.gather(positions, from, to, into);
+        return column.dictionary();
     }
 }

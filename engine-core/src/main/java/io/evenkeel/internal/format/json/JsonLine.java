@@ -59,7 +59,7 @@ final class JsonLine {
     /** Appends the rows of one class or schema. */
     final class Fields {
         private final ObjectFields reader;
-        private final FieldValues[] columns;
+        private final Column[] columns;
         private final ValueType[] types;
 
         /** What precedes each value: a comma unless it is the first, the name and a colon. */
@@ -73,7 +73,9 @@ final class JsonLine {
 
         private Fields(List<Property> properties, Nested nested) {
             this.reader = new ObjectFields(properties);
-            this.columns = properties.stream().map(FieldValues::new).toArray(FieldValues[]::new);
+            this.columns = properties.stream()
+                    .map(property -> new Column(new FieldValues(property), property.type(), nested))
+                    .toArray(Column[]::new);
             this.types = properties.stream().map(Property::type).toArray(ValueType[]::new);
             this.prefixes = new byte[types.length][];
             this.nested = nested;
@@ -95,9 +97,9 @@ final class JsonLine {
             line.writeByte('}');
         }
 
-        /** Sets the rows of {@link #appendRow}. */
+        /** Sets the rows of {@link #appendRow}, which must be appended in their order. */
         void load(SelectedRows rows) {
-            for (FieldValues column : columns) {
+            for (Column column : columns) {
                 column.load(rows);
             }
         }
@@ -106,13 +108,69 @@ final class JsonLine {
             line.writeByte('{');
             for (int i = 0; i < types.length; i++) {
                 line.writeBytes(prefixes[i], 0, prefixes[i].length);
-                int start = line.position();
-                if (!appendWords(columns[i], row)) {
-                    line.truncate(start);
-                    append(columns[i].value(row), types[i], nested, 1);
-                }
+                columns[i].append(row);
             }
             line.writeByte('}');
+        }
+    }
+
+    /** Appends the values of a property, or the elements of its lists, from vectors. */
+    private final class Column {
+        private final FieldValues values;
+        private final ValueType type;
+        private final Nested nested;
+
+        /** One of these is created for the first records or lists in vectors. */
+        private @Nullable Fields fields;
+
+        private @Nullable Column elements;
+
+        /** Whether the current values are such, and the index of the next record or element. */
+        private boolean isSplit;
+
+        private int next;
+
+        Column(FieldValues values, ValueType type, Nested nested) {
+            this.values = values;
+            this.type = type;
+            this.nested = nested;
+        }
+
+        void load(SelectedRows rows) {
+            values.load(rows);
+            SelectedRows inner = null;
+            if (type instanceof ValueType.Row row
+                    && hasFields(row.javaClass())
+                    && (inner = values.nestedRows()) != null) {
+                fields = fields == null ? new Fields(row.rowClass().properties(), nested) : fields;
+                fields.load(inner);
+            } else if (type instanceof ValueType.ListOf list && (inner = values.elements()) != null) {
+                elements = elements == null
+                        ? new Column(new FieldValues(list.element()), list.element(), nested)
+                        : elements;
+                elements.load(inner);
+            }
+            isSplit = inner != null;
+            next = 0;
+        }
+
+        void append(int index) {
+            int start = line.position();
+            if ((isSplit || values.wordType() != null) && values.isNull(index)) {
+                Utf8Strings.encode("null", line);
+            } else if (isSplit && fields != null) {
+                fields.appendRow(next++);
+            } else if (isSplit && elements != null) {
+                line.writeByte('[');
+                for (int element = 0; element < values.listSize(index); element++) {
+                    appendComma(element);
+                    elements.append(next++);
+                }
+                line.writeByte(']');
+            } else if (!appendWords(values, index)) {
+                line.truncate(start);
+                JsonLine.this.append(values.value(index), type, nested, 1);
+            }
         }
     }
 
@@ -133,7 +191,7 @@ final class JsonLine {
     private boolean appendWords(FieldValues column, int row) {
         ScalarType type = column.wordType();
         Dictionary strings = column.strings();
-        if (type == null || column.isNull(row) || !times.keeps(type)) {
+        if (type == null || !times.keeps(type)) {
             return false;
         } else if (strings != null) {
             int id = (int) column.first(row);
@@ -174,7 +232,7 @@ final class JsonLine {
     }
 
     private boolean appendComposed(Object value, ValueType type, Nested nested, int depth) {
-        if (type instanceof ValueType.Row row && isInstance(row, value)) {
+        if (type instanceof ValueType.Row row && value.getClass() == row.javaClass() && hasFields(row.javaClass())) {
             nested.of(row, depth).appendObject(value, depth);
             return true;
         } else if (value instanceof Record) {
@@ -194,8 +252,8 @@ final class JsonLine {
                 && appendMap(entries, map.value(), nested, depth);
     }
 
-    private static boolean isInstance(ValueType.Row type, Object value) {
-        return value.getClass() == type.javaClass() && !(value instanceof TemporalAccessor || value instanceof Number);
+    private static boolean hasFields(Class<?> type) {
+        return !TemporalAccessor.class.isAssignableFrom(type) && !Number.class.isAssignableFrom(type);
     }
 
     private boolean appendMap(Map<?, ?> entries, ValueType type, Nested nested, int depth) {

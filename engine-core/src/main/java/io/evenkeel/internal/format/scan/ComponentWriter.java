@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowShredder;
+import io.evenkeel.internal.vector.ChildValues;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
@@ -12,7 +13,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +78,7 @@ public final class ComponentWriter {
         return list;
     }
 
-    void setList(int row, int end, IntFunction<@Nullable Object> elements) {
+    void setList(int row, int end, ChildValues elements) {
         value.setList(row, end, elements);
     }
 
@@ -232,6 +232,11 @@ public final class ComponentWriter {
     void copy(ComponentWriter source, int[] positions, int count, int at, Vector buffer) {
         if (!isWanted || count == 0) {
             return;
+        } else if (list != null && source.list != null && !layout.isConverted()) {
+            buffer.pick(source.value.vector(), positions, 0, count);
+            if (list.copy(source.list, buffer, count, at)) {
+                return;
+            }
         }
         for (int i = 0; i < properties.size(); i++) {
             properties.get(i).copy(source.properties.get(i), positions, count, at, buffer);

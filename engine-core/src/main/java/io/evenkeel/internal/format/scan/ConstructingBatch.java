@@ -12,7 +12,7 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.ChildValues;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class ConstructingBatch extends ScanBatch {
     /** The class of the unmodifiable lists that scans create. */
     private static final Class<?> SCANNED_LIST =
-            Dictionary.list(position -> null, 0, 0).getClass();
+            ((ChildValues) position -> null).list(0, 0).getClass();
 
     private final RowClass rowClass;
     private final RecordLoops objectLoops;

@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.project.ListElements;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public final class ListWriter implements ListElements {
     }
 
     @Override
-    public Object apply(int position) {
+    public Object element(int position) {
         return child.value(position);
     }
 
@@ -50,9 +51,35 @@ public final class ListWriter implements ListElements {
         if (!property.mapping().isConvertedInVectors()) {
             column.setList(row, end, this);
         } else {
-            column.set(row, property.fromStored(Dictionary.list(this, size, end)));
+            column.set(row, property.fromStored(list(size, end)));
         }
         size = end;
+    }
+
+    /**
+     * Copies the first lists of a vector from the child vectors of another batch, to the rows from {@code at} on.
+     *
+     * @param lists is overwritten on success
+     * @return false if one of them is an object
+     */
+    boolean copy(ListWriter source, Vector lists, int count, int at) {
+        Dictionary offsets = lists.dictionary();
+        long[] ids = lists.words(count);
+        int[] positions = offsets.elementPositions(ids, count);
+        if (positions == null) {
+            return false;
+        }
+        int first = size;
+        for (int row = 0; row < count; row++) {
+            if (ids[row] == 0) {
+                column.set(at + row, null);
+            } else {
+                size += offsets.length((int) ids[row]);
+                column.setList(at + row, size, this);
+            }
+        }
+        elements().copy(source.elements(), positions, positions.length, first, lists);
+        return true;
     }
 
     /** Returns the size of the elements in the current batch. */

@@ -92,7 +92,7 @@ public final class ScanFilter {
         return pure.isEmpty() && dynamic == null ? null : new ScanFilter(target, pure, dynamic);
     }
 
-    /** A function must be pure, and not go through a list: copying the lists of the rows that pass would turn them into objects. */
+    /** A function must be pure, and not go through a list, which would cost too much to do twice. */
     private static boolean isEligible(ScanBatch target, Object function) {
         RecordLoops rows = target.loops();
         return rows.reads().isPure(function)

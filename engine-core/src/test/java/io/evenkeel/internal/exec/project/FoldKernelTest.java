@@ -7,6 +7,8 @@ import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.format.scan.ScannedColumns;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -128,6 +131,122 @@ final class FoldKernelTest {
                         .findFirst()
                         .orElse("none"),
                 0));
+    }
+
+    record Choice(long id, Item item, Optional<Line> line) {}
+
+    @Test
+    void aRecordMayBeSelectedOrReduced() throws Exception {
+        check(order -> new Line(
+                order.items().stream()
+                        .max(Comparator.comparing(Item::price))
+                        .map(Item::sku)
+                        .orElse(null),
+                0));
+        check(order -> new Choice(
+                order.id(),
+                order.items().stream()
+                        .min(Comparator.comparingInt(Item::quantity))
+                        .orElse(null), // the first of equal ones
+                order.items().stream()
+                        .filter(Item::gift)
+                        .map(item -> new Line(item.sku(), item.quantity()))
+                        .findFirst()));
+        check(order -> new Choice(
+                0,
+                order.items().stream().reduce((earlier, item) -> item).orElse(null),
+                order.items().stream()
+                        .map(item -> new Line(item.sku(), item.quantity()))
+                        .reduce((one, other) -> new Line(one.sku(), one.units() + other.units()))));
+    }
+
+    @Test
+    void anElementIsReadByItsIndex() throws Exception {
+        check(order ->
+                new Day(order.items().isEmpty() ? null : order.items().get(0).due()));
+        check(order ->
+                order.codes().isEmpty() ? 0 : order.codes().get(order.codes().size() - 1) + 1);
+        check(order -> order.items().stream()
+                .filter(item -> item.quantity() > order.items().get(0).quantity())
+                .count());
+        assertThat(isVectorized(order -> order.codes().get(2) + 1)).isFalse();
+        assertThat(isVectorized(
+                        order -> order.codes().isEmpty() ? 0 : order.codes().get(-1) + 1))
+                .isFalse();
+    }
+
+    record Amounts(List<BigDecimal> values, List<String> skus) {}
+
+    @Test
+    void sortingIsStableAndDuplicatesAreThoseOfTheJdk() throws Exception {
+        check(order -> new Amounts(
+                order.items().stream()
+                        .map(item -> BigDecimal.valueOf(item.quantity() % 2).setScale(item.gift() ? 1 : 2))
+                        .sorted()
+                        .distinct()
+                        .toList(),
+                order.items().stream()
+                        .map(item -> item.sku() + "é")
+                        .distinct()
+                        .sorted()
+                        .toList()));
+        assertThat(isVectorized(order -> order.tags() == null
+                        ? ""
+                        : order.tags().stream().sorted().collect(Collectors.joining())))
+                .isFalse();
+    }
+
+    private static VectorizedFunction vectorize(ColumnRows rows, SerializableFunction<Order, ?> typed) {
+        SerializableFunction<Object, Object> function = Projections.untyped(typed);
+        ComputedColumns computed =
+                rows.records().computed(function, rows.columns().length).orElseThrow();
+        return VectorizedFunction.of(
+                rows.records().form(), function, computed.rows().form(), computed.firstColumn());
+    }
+
+    private static Vector[] compute(VectorizedFunction function, ColumnRows rows) {
+        return Objects.requireNonNull(
+                function.compute(rows.columns(), rows.size(), function.resources.allRows, rows.size()));
+    }
+
+    @Test
+    void theListsOfSeveralPathsStayInChildVectors() throws Exception {
+        SerializableFunction<Order, Lines> lines = order -> new Lines(
+                order.id() % 2 == 0
+                        ? order.items().stream()
+                                .map(item -> new Line(item.sku(), 1))
+                                .toList()
+                        : order.tags() == null
+                                ? null
+                                : order.tags().stream()
+                                        .map(tag -> new Line(tag + "!", order.id()))
+                                        .toList(),
+                order.items().stream().filter(Item::gift).collect(Collectors.toList()));
+        ColumnRows rows = ScannedColumns.of(ORDERS);
+
+        check(lines);
+        Vector[] lists = compute(vectorize(rows, lines), rows);
+
+        assertThat(lists).hasSize(2).allMatch(column -> column.dictionary().listElements() != null);
+        assertThat(lists[0].value(2)).isExactlyInstanceOf(Stream.of(1).toList().getClass());
+        assertThat(lists[1].value(2)).isExactlyInstanceOf(ArrayList.class);
+    }
+
+    record Twice(List<String> one, List<String> other) {}
+
+    @Test
+    void aListInTwoComponentsIsOneObject() throws Exception {
+        ColumnRows rows = ScannedColumns.of(ORDERS);
+        SerializableFunction<Order, Twice> twice = order -> {
+            List<String> skus = order.id() % 2 == 0
+                    ? order.items().stream().map(Item::sku).collect(Collectors.toList())
+                    : order.codes().stream().map(code -> "c" + code).collect(Collectors.toList());
+            return new Twice(skus, skus);
+        };
+
+        Vector[] lists = compute(vectorize(rows, twice), rows);
+
+        assertThat(lists[0].value(3)).isSameAs(lists[1].value(3));
     }
 
     @Test
@@ -332,17 +451,13 @@ final class FoldKernelTest {
                         List.of()))
                 .toList();
         ColumnRows rows = ScannedColumns.of(orders);
-        SerializableFunction<Object, Object> length = order -> ((Order) order)
-                .tags().stream()
+        VectorizedFunction function = vectorize(
+                rows,
+                order -> order.tags().stream()
                         .reduce("", (earlier, tag) -> tag + earlier.length())
-                        .length();
-        ComputedColumns computed =
-                rows.records().computed(length, rows.columns().length).orElseThrow();
-        VectorizedFunction function = VectorizedFunction.of(
-                rows.records().form(), length, computed.rows().form(), computed.firstColumn());
+                        .length());
 
-        assertThat(function.compute(rows.columns(), rows.size(), function.resources.allRows, rows.size()))
-                .isNotNull();
+        assertThat(compute(function, rows)).hasSize(1);
 
         assertThat(new ObjectSizes().of(function)).isBetween(100_000L, 5_000_000L); // all rounds have 10 MB
     }
