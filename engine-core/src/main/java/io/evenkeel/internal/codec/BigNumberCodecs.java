@@ -65,13 +65,32 @@ final class BigNumberCodecs {
         @Override
         public void write(BigDecimal value, ByteWriter out) {
             out.writeVarInt(value.scale());
-            writeInteger(value.unscaledValue(), out);
+            if (value.precision() > LogicalType.MAX_DECIMAL_DIGITS) {
+                writeInteger(value.unscaledValue(), out);
+                return;
+            }
+            long unscaled = value.scaleByPowerOfTen(value.scale()).longValue();
+            int length = (Long.SIZE - Long.numberOfLeadingZeros(unscaled < 0 ? ~unscaled : unscaled)) / Byte.SIZE + 1;
+            out.writeVarInt(length);
+            for (int shift = Byte.SIZE * (length - 1); shift >= 0; shift -= Byte.SIZE) {
+                out.writeByte((byte) (unscaled >> shift));
+            }
         }
 
         @Override
         public BigDecimal read(ByteReader in) {
             int scale = in.readVarInt();
-            return new BigDecimal(readInteger(in), scale);
+            int length = readLength(in);
+            int start = in.skip(length);
+            byte[] bytes = in.array();
+            if (length > Long.BYTES) {
+                return new BigDecimal(new BigInteger(bytes, start, length), scale);
+            }
+            long unscaled = bytes[start];
+            for (int at = start + 1; at < start + length; at++) {
+                unscaled = (unscaled << Byte.SIZE) | Byte.toUnsignedLong(bytes[at]);
+            }
+            return BigDecimal.valueOf(unscaled, scale);
         }
 
         @Override

@@ -74,7 +74,7 @@ final class StreamCalls {
         return result;
     }
 
-    private static @Nullable Value ofFactory(Method method, List<Value> arguments) {
+    private @Nullable Value ofFactory(Method method, List<Value> arguments) {
         boolean takesArray = method.getParameterCount() > 0 && method.getParameterTypes()[0].isArray();
         boolean areOwn = !takesArray || JdkCalls.isLocalContainer(arguments.get(0));
         return switch (ExpressionBuilder.nameOf(method)) {
@@ -82,6 +82,10 @@ final class StreamCalls {
                 areOwn ? streamOf(arguments.get(0)) : null;
             case "List.of", "Arrays.asList", "Collections.singletonList", "Collections.emptyList" ->
                 areOwn ? JdkCalls.IMMUTABLE_COLLECTION : null;
+            case "String.join" ->
+                arguments.get(0).type() == String.class && calls.findings.elementType(arguments.get(1)) == String.class
+                        ? resultOf(method)
+                        : null;
             case "Collectors.joining" -> JdkCalls.areInert(arguments) ? JOINING : null;
             default -> null;
         };
@@ -107,6 +111,7 @@ final class StreamCalls {
                 case "stream" -> streamOf(new Computed(elements));
                 case "iterator" -> ITERATOR;
                 case "size", "isEmpty", "get" -> resultOf(method);
+                case "contains" -> JdkCalls.isImmutable(arguments.get(1).type()) ? resultOf(method) : null;
                 default -> null;
             };
         }

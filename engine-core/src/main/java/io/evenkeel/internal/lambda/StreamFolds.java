@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,20 +42,34 @@ final class StreamFolds {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         if (Modifier.isStatic(method.getModifiers())) {
-            return ofFactory(ExpressionBuilder.nameOf(method), arguments);
+            String name = ExpressionBuilder.nameOf(method);
+            return name.equals("String.join") ? join(arguments.get(0), arguments.get(1)) : ofFactory(name, arguments);
         }
         Value receiver = arguments.get(0);
         Pipeline pipeline = streams.remove(receiver);
         if (pipeline != null) {
             return pipeline.call(method, arguments.subList(1, arguments.size()));
         }
-        boolean isGet = method.getName().equals("get") && arguments.size() == 2;
-        Class<?> elements = isGet || method.getName().equals("stream") ? path.findings.elementType(receiver) : null;
-        if (elements == null || path.findings.isNullable(receiver)) {
-            return null;
-        }
-        pipeline = new Pipeline((Input) receiver, elements);
-        return isGet ? pipeline.elementAt(arguments.get(1)) : pipeline.stream();
+        return switch (method.getName()) {
+            case "stream" -> onList(receiver, Pipeline::stream);
+            case "get" -> onList(receiver, list -> list.elementAt(arguments.get(1)));
+            case "contains" -> onList(receiver, list -> list.contains(arguments.get(1)));
+            default -> null;
+        };
+    }
+
+    /** Returns the result of an operation on a scanned list that is not null; null for any other value. */
+    private @Nullable Value onList(Value list, Function<Pipeline, @Nullable Value> operation) {
+        Class<?> elements = path.findings.elementType(list);
+        return elements == null || path.findings.isNullable(list)
+                ? null
+                : operation.apply(new Pipeline((Input) list, elements));
+    }
+
+    private @Nullable Value join(Value delimiter, Value list) {
+        return delimiter instanceof Value.Captured constant && constant.object() instanceof String string
+                ? onList(list, strings -> strings.collect(Terminal.JOINING, List.of(string, "", "")))
+                : null;
     }
 
     private @Nullable Value ofFactory(String name, List<Value> arguments) {
@@ -101,6 +116,15 @@ final class StreamFolds {
             fold.startAt(index);
             return optional(Reduction.FIRST, null) instanceof OptionalOf found && !found.equals(OptionalOf.EMPTY)
                     ? found.value()
+                    : null;
+        }
+
+        /** Returns the result of {@link List#contains} for a single value of the class of the elements; otherwise null. */
+        @Nullable
+        Value contains(Value wanted) {
+            return wanted.type() == type && LogicalType.isSingleValue(type) && !path.isNull(wanted)
+                    ? ComparisonCalls.truth(
+                            !isComplete(Reduction.UNTIL_EQUAL, new Stage(type, fold.capture(wanted), true)))
                     : null;
         }
 

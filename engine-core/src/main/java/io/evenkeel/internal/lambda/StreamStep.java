@@ -35,6 +35,8 @@ record StreamStep(
     enum Reduction {
         UNTIL_TRUE,
         UNTIL_FALSE,
+        /** Its argument is no function, but the value that it searches for. */
+        UNTIL_EQUAL,
         COUNT,
         SUM,
         COUNT_AND_SUM,
@@ -66,8 +68,9 @@ record StreamStep(
             }
         }
         return switch (reduction) {
-            case UNTIL_TRUE, UNTIL_FALSE -> {
-                if (path.holds(call(calls, value), sign -> sign != 0) == (reduction == Reduction.UNTIL_TRUE)) {
+            case UNTIL_TRUE, UNTIL_FALSE, UNTIL_EQUAL -> {
+                Value matches = reduction == Reduction.UNTIL_EQUAL ? isWanted(calls, value) : call(calls, value);
+                if (path.holds(matches, sign -> sign != 0) != (reduction == Reduction.UNTIL_FALSE)) {
                     variables.set(FoldBuilder.STATUS, ONE);
                 }
                 yield true;
@@ -118,6 +121,18 @@ record StreamStep(
             isStored = store(calls, variables, first + i, part);
         }
         return isStored;
+    }
+
+    private Value isWanted(Calls calls, Value element) {
+        ExecutionPath path = Objects.requireNonNull(calls.findings.path);
+        Value wanted = Objects.requireNonNull(function).function();
+        if (path.isNull(element)) {
+            return ComparisonCalls.truth(false);
+        }
+        return type == Integer.class || type == Long.class
+                ? ComparisonCalls.truth(path.areEqual(
+                        calls.values.convert(element, long.class), calls.values.convert(wanted, long.class)))
+                : calls.virtual(ExpressionBuilder.method(type, "equals", Object.class), List.of(element, wanted));
     }
 
     private Value call(Calls calls, Value... arguments) {

@@ -175,6 +175,17 @@ final class FoldKernelTest {
                 .isFalse();
     }
 
+    @Test
+    void aListIsSearchedOrJoined() throws Exception {
+        check(order -> order.tags() != null && order.tags().contains("é2"));
+        check(order -> order.tags() != null && order.tags().contains("é" + order.id() % 5));
+        check(order ->
+                order.tags() != null && order.coupon() != null && order.tags().contains(order.coupon()));
+        check(order ->
+                !order.codes().isEmpty() && order.codes().contains(order.codes().get(0) + (int) order.id() % 2));
+        check(order -> order.tags() == null ? "" : String.join(", ", order.tags()));
+    }
+
     record Amounts(List<BigDecimal> values, List<String> skus) {}
 
     @Test

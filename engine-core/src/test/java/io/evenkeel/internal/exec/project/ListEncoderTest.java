@@ -35,7 +35,7 @@ final class ListEncoderTest {
         return new Item(
                 orNull("é" + random.nextInt(50)),
                 random.nextInt(),
-                orNull(BigDecimal.valueOf(random.nextLong(), 2)),
+                orNull(BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), 2)),
                 Optional.ofNullable(orNull("note")),
                 orNull(new Place(orNull("city"))));
     }
