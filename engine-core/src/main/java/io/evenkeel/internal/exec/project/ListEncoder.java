@@ -53,15 +53,13 @@ final class ListEncoder {
             plan = newPlan(child, all.records(), lists, ids, count);
         }
         Dictionary encoded = Dictionary.flat(codec, count, lastLength + lastLength / 8);
-        if (plan == null || !write(plan, all, lists, ids, count, encoded)) {
+        long[] encodedIds = new long[count];
+        if (plan == null || !write(plan, all, lists, ids, encoded, encodedIds)) {
             plan = null;
             return false;
         }
         lastLength = encoded.start(encoded.size());
-        long[] words = column.open(count);
-        for (int row = 0, id = 0; row < count; row++) {
-            words[row] = ids[row] == 0 ? 0 : ++id;
-        }
+        System.arraycopy(encodedIds, 0, column.open(count), 0, count);
         column.use(encoded);
         return true;
     }
@@ -87,7 +85,9 @@ final class ListEncoder {
         return null;
     }
 
-    private boolean write(Plan known, ColumnRows all, Dictionary lists, long[] ids, int count, Dictionary into) {
+    private boolean write(
+            Plan known, ColumnRows all, Dictionary lists, long[] ids, Dictionary into, long[] encodedIds) {
+        int count = encodedIds.length;
         known.elements.size(0);
         int next = 0;
         for (int row = 0; row < count; row++) {
@@ -119,7 +119,7 @@ final class ListEncoder {
             if ((long) into.start(into.size()) + out.position() > Batch.MAX_BYTES) {
                 return false;
             }
-            into.add(out.array(), 0, out.position());
+            encodedIds[row] = into.add(out.array(), 0, out.position());
         }
         return true;
     }

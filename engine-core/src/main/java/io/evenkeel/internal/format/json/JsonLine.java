@@ -138,13 +138,12 @@ final class JsonLine {
 
         void load(SelectedRows rows) {
             values.load(rows);
-            SelectedRows inner = null;
-            if (type instanceof ValueType.Row row
-                    && hasFields(row.javaClass())
-                    && (inner = values.nestedRows()) != null) {
+            SelectedRows inner = hasFields(type.javaClass()) ? values.nestedRows() : null;
+            inner = type instanceof ValueType.ListOf ? values.elements() : inner;
+            if (inner != null && type instanceof ValueType.Row row) {
                 fields = fields == null ? new Fields(row.rowClass().properties(), nested) : fields;
                 fields.load(inner);
-            } else if (type instanceof ValueType.ListOf list && (inner = values.elements()) != null) {
+            } else if (inner != null && type instanceof ValueType.ListOf list) {
                 elements = elements == null
                         ? new Column(new FieldValues(list.element()), list.element(), nested)
                         : elements;

@@ -182,7 +182,7 @@ final class FoldKernelTest {
         check(order ->
                 order.tags() != null && order.coupon() != null && order.tags().contains(order.coupon()));
         check(order ->
-                !order.codes().isEmpty() && order.codes().contains(order.codes().get(0) + (int) order.id() % 2));
+                !order.codes().isEmpty() && order.codes().contains(order.codes().get(0) + (int) (order.id() % 2)));
         check(order -> order.tags() == null ? "" : String.join(", ", order.tags()));
     }
 

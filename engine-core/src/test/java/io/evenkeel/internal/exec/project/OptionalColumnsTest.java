@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Functions of the {@code Optional} components of a scan return on vectors what they return in a call. */
-@SuppressWarnings("NullAway") // values may be null
+@SuppressWarnings({"NullAway", "NullOptional"}) // values may be null
 final class OptionalColumnsTest {
     record Address(String city, Optional<Integer> floor) {}
 
