@@ -452,25 +452,22 @@ final class FoldKernelTest {
 
     @Test
     void aListThatHasEndedDoesNotRetainTheStringsOfItsRound() throws Exception {
-        String longTag = "-".repeat(1_000);
+
         List<Order> orders = IntStream.range(0, 200) // a list of short strings ends in each of 100 rounds
                 .mapToObj(id -> new Order(
                         id,
                         null,
                         List.of(),
-                        id < 100 ? Collections.nCopies(id, "tag") : Collections.nCopies(100, longTag),
+                        Collections.nCopies(Math.min(id, 100), id + (id < 100 ? "" : "-".repeat(20))),
                         List.of()))
                 .toList();
         ColumnRows rows = ScannedColumns.of(orders);
         VectorizedFunction function = vectorize(
-                rows,
-                order -> order.tags().stream()
-                        .reduce("", (earlier, tag) -> tag + earlier.length())
-                        .length());
+                rows, order -> order.tags().stream().reduce("", String::concat).length());
 
         assertThat(compute(function, rows)).hasSize(1);
 
-        assertThat(new ObjectSizes().of(function)).isBetween(100_000L, 5_000_000L); // all rounds have 10 MB
+        assertThat(new ObjectSizes().of(function)).isBetween(100_000L, 5_000_000L); // all rounds have 12 MB
     }
 
     @Test
