@@ -14,8 +14,9 @@ import io.evenkeel.internal.plan.PlanNode;
  * them, five equal tasks take two cores for two and a half times their duration instead of three times. Unlike {@link
  * FillLastWave}, this changes no partitions.
  *
- * <p>No program may notice that more tasks run than there are slots. So a stage must call only pure functions, and
- * exchange rows only with files, shuffles and caches, not with a server. Thread-safe.
+ * <p>A program may rely on the number of slots to limit its use of a resource. So a stage must call only functions that
+ * are {@linkplain io.evenkeel.internal.plan.Purity proven pure}, and exchange rows only with files, shuffles and caches,
+ * not with a server. Thread-safe.
  */
 public final class OverlapLastWave {
     public static final OverlapLastWave OFF = new OverlapLastWave(false);
