@@ -64,9 +64,13 @@ public record ScanLayout(
                         new Builder(rowClass.properties().size(), new HashSet<>()).row(rowClass, components));
     }
 
-    /** Returns whether a text scan can check the decimals of such rows in their vectors, which needs them to be split. */
+    /** Returns whether a text scan can check the decimals of such rows in their vectors: they are split, and in no list or map. */
     public static boolean canCheckDecimals(RowClass rowClass) {
-        return !rowClass.checksDecimals() || rowClass.properties().size() <= MAX_SPLIT_PROPERTIES;
+        return !rowClass.checksDecimals()
+                || (rowClass.properties().size() <= MAX_SPLIT_PROPERTIES
+                        && rowClass.properties().stream()
+                                .allMatch(property ->
+                                        property.decimal().isEmpty() || property.type() instanceof ValueType.Scalar));
     }
 
     /** Returns the layout of an array with the declared value of each property, from which any row class can be created. */

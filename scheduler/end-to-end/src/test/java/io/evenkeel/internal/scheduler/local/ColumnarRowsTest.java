@@ -200,6 +200,25 @@ final class ColumnarRowsTest {
     }
 
     @Test
+    void decimalsInListsAndMapsOfJsonMakeBadRowsAlthoughTheyAreNotRead() throws IOException {
+        ColumnType price = ColumnType.decimal(5, 2);
+        Map<String, ColumnType> columns = Map.of(
+                "[%s]", ColumnType.list(price),
+                "[[%s]]", ColumnType.list(ColumnType.list(price)),
+                "{\"a\":%s}", ColumnType.map(ColumnType.STRING, price),
+                "[{\"a\":%s}]", ColumnType.list(ColumnType.struct(Schema.of().with("a", price))));
+        for (Map.Entry<String, ColumnType> column : columns.entrySet()) {
+            String line = "{\"prices\":" + column.getKey() + "}\n";
+            String path = path();
+            Files.writeString(Path.of(path), line.replace("%s", "1.5").repeat(ROWS) + line.replace("%s", "1.234"));
+            Schema schema = Schema.of().with("prices", column.getValue());
+            assertThat(session.json(path).skipBadRows().records(schema).count())
+                    .as(line)
+                    .isEqualTo(ROWS);
+        }
+    }
+
+    @Test
     void theDecimalsOfAVeryWideCsvAreCheckedToo() throws IOException {
         Schema schema = Schema.of(IntStream.range(0, 600)
                 .mapToObj(column -> new Schema.Column("c" + column, ColumnType.decimal(3, 1)))
