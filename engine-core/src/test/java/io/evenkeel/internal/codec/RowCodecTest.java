@@ -100,7 +100,9 @@ class RowCodecTest {
     void methodsOfRowsArePureUnlessTheyMayCallTheProgram() {
         assertThat(isPure(row -> row.select("a").with("n", ColumnType.LONG, row.getLong("a") + 1)))
                 .isTrue();
-        assertThat(isPure(row -> row.with("b", row.get("c")))).isFalse();
+        assertThat(isPure(row -> row.with("b", row.get("c")))).isTrue();
+        Iterable<String> own = () -> List.of("x").iterator();
+        assertThat(isPure(row -> row.with("b", own))).isFalse();
         assertThat(isPure(row -> row.to(Holder.class))).isFalse();
     }
 
