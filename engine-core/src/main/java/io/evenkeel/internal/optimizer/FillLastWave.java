@@ -32,7 +32,7 @@ final class FillLastWave extends OptionalRule {
     /** With more waves, or smaller files, the idle slots cost too little. */
     private static final int MAX_WAVES = 8;
 
-    static final long MIN_FILE_BYTES = 32 << 20;
+    private static final long MIN_FILE_BYTES = 32 << 20;
 
     private final PlanContext context;
     private final Estimates estimates;

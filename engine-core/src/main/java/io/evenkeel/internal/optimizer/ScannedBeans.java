@@ -60,20 +60,11 @@ final class ScannedBeans {
 
     /** Returns whether the functions in the map stage of an exchange are proven pure, except for its combiner. */
     static boolean hasPureRowFunctions(ExchangeNode exchange) {
-        List<PlanNode> nodes = stageOf(exchange.input());
+        List<PlanNode> nodes =
+                PlanOrder.of(exchange.input(), node -> node instanceof ReduceNode ? List.of() : node.inputs());
         ScannedBeans beans = new ScannedBeans(nodes, node -> false);
         return nodes.stream().allMatch(beans::hasPureFunctions)
                 && Purity.hasPureKeyAndValue(exchange, beans.formOf(exchange.input()));
-    }
-
-    /** Returns whether the functions of a stage are proven pure, up to a node. */
-    static boolean hasPureStage(PlanNode last) {
-        List<PlanNode> nodes = stageOf(last);
-        return nodes.stream().allMatch(new ScannedBeans(nodes, node -> false)::hasPureFunctions);
-    }
-
-    private static List<PlanNode> stageOf(PlanNode last) {
-        return PlanOrder.of(last, node -> node instanceof ReduceNode ? List.of() : node.inputs());
     }
 
     /** Works like {@link #hasPureRowFunctions}, and includes the combiner. */

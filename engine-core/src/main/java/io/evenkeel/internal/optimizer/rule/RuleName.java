@@ -12,7 +12,6 @@ public enum RuleName {
     COLLECT_SMALL_SORT("CollectSmallSort"),
     TAKE_TOP_ROWS("TakeTopRows"),
     COALESCE_SCANS("CoalesceScans"),
-    OVERLAP_LAST_WAVE("OverlapLastWave"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
 

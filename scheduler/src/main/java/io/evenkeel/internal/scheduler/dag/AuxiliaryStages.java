@@ -273,8 +273,7 @@ final class AuxiliaryStages {
                 name,
                 output,
                 reducers,
-                List.of(),
-                false);
+                List.of());
     }
 
     private void add(PlannedStage stage, List<?> owners) {

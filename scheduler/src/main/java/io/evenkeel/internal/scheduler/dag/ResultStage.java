@@ -14,8 +14,7 @@ public record ResultStage(
         List<ReadSite> reads,
         Determinism determinism,
         String name,
-        List<Long> splitSizes,
-        boolean overlapsLastWave)
+        List<Long> splitSizes)
         implements StageSpec {
 
     /** Rejects a negative count. */
@@ -30,7 +29,7 @@ public record ResultStage(
 
     /** A stage whose reads are not to be changed. */
     public ResultStage(StageId id, int tasks, List<ShuffleId> inputs, Determinism determinism, String name) {
-        this(id, tasks, inputs, List.of(), determinism, name, List.of(), false);
+        this(id, tasks, inputs, List.of(), determinism, name, List.of());
     }
 
     @Override

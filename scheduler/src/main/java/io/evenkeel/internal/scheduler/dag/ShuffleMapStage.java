@@ -23,8 +23,7 @@ public record ShuffleMapStage(
         String name,
         ShuffleId output,
         int reducers,
-        List<Long> splitSizes,
-        boolean overlapsLastWave)
+        List<Long> splitSizes)
         implements StageSpec {
 
     /** Rejects negative counts and a stage that reads what it writes. */
@@ -49,7 +48,7 @@ public record ShuffleMapStage(
             String name,
             ShuffleId output,
             int reducers) {
-        this(id, tasks, inputs, List.of(), determinism, name, output, reducers, List.of(), false);
+        this(id, tasks, inputs, List.of(), determinism, name, output, reducers, List.of());
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.optimizer.CoalesceScans;
-import io.evenkeel.internal.optimizer.OverlapLastWave;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -52,7 +51,6 @@ public final class StagePlanner {
     private final AuxiliaryStages auxiliary;
     private final ExternalCache kept;
     private final CoalesceScans scans;
-    private final OverlapLastWave overlap;
     private final Map<ShuffleId, PlannedStage> byShuffle = new LinkedHashMap<>();
     private int nextStage;
 
@@ -63,14 +61,8 @@ public final class StagePlanner {
      * @param usesAuxiliaryStages whether operators get stages that can process their hot partitions first
      * @param kept the datasets that another engine caches
      */
-    public StagePlanner(
-            CodecRegistry codecs,
-            boolean usesAuxiliaryStages,
-            ExternalCache kept,
-            CoalesceScans scans,
-            OverlapLastWave overlap) {
+    public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages, ExternalCache kept, CoalesceScans scans) {
         this.scans = scans;
-        this.overlap = overlap;
         this.codecs = codecs;
         this.auxiliary = new AuxiliaryStages(usesAuxiliaryStages, kept);
         this.kept = kept;
@@ -78,7 +70,7 @@ public final class StagePlanner {
 
     /** Creates a planner for executors that cache all datasets themselves. */
     public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages) {
-        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.OFF, OverlapLastWave.OFF);
+        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.OFF);
     }
 
     /** Creates a planner that has planned nothing yet, and that plans no stages for hot reducers. */
@@ -122,8 +114,7 @@ public final class StagePlanner {
                 sites,
                 root.determinism(),
                 callSite.toString(),
-                action.sight() == PartitionVisibility.COUNT ? SplitSizes.of(root) : List.of(),
-                overlap.appliesTo(root, action));
+                action.sight() == PartitionVisibility.COUNT ? SplitSizes.of(root) : List.of());
         addAuxiliary(result, producers);
         TreeMap<ShuffleId, ShuffleMapStage> specs = new TreeMap<>();
         producers.forEach((shuffle, stage) -> specs.put(shuffle, (ShuffleMapStage) stage.spec()));
@@ -222,8 +213,7 @@ public final class StagePlanner {
                     exchange.callSite().toString(),
                     exchange.shuffle(),
                     exchange.partitions(),
-                    SplitSizes.of(rows),
-                    overlap.appliesTo(exchange));
+                    SplitSizes.of(rows));
             known = new PlannedStage(
                     spec,
                     new StageProgram(steps.steps(), output(exchange, nullKeys)),

@@ -27,9 +27,6 @@ public sealed interface StageSpec permits ShuffleMapStage, ResultStage {
     /** Returns the relative size of each task's split; empty unless they are known and matter. */
     List<Long> splitSizes();
 
-    /** Returns whether its last tasks may start without a free slot. */
-    boolean overlapsLastWave();
-
     /** Returns whether another run yields the same rows, as a function of the rows of the inputs. */
     Determinism determinism();
 

@@ -21,7 +21,6 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.optimizer.CoalesceScans;
-import io.evenkeel.internal.optimizer.OverlapLastWave;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -100,18 +99,11 @@ public abstract class DriverRunner implements PlanRunner {
 
     private final Thread hook = new Thread(this::shutDownSoon, "evenkeel-cleanup");
     private final boolean usesAuxiliaryStages;
-    private final OverlapLastWave overlap;
     private boolean closed;
 
     /** Creates a runner that has no executors yet. */
-    protected DriverRunner(
-            Configuration configuration,
-            EventBus events,
-            ClassLoader loader,
-            AdaptiveRules rules,
-            OverlapLastWave overlap) {
+    protected DriverRunner(Configuration configuration, EventBus events, ClassLoader loader, AdaptiveRules rules) {
         this.configuration = configuration;
-        this.overlap = overlap;
         this.events = events;
         this.broadcasts = new DriverBroadcasts(configuration);
         this.stages = new StageBytes(loader);
@@ -130,11 +122,7 @@ public abstract class DriverRunner implements PlanRunner {
 
     private StagePlanner newPlanner() {
         return new StagePlanner(
-                codecs,
-                usesAuxiliaryStages,
-                ExternalCache.NOTHING,
-                CoalesceScans.of(configuration, this::slots),
-                overlap);
+                codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.of(configuration, this::slots));
     }
 
     /** Starts the first executors, and has them ended with the JVM. */

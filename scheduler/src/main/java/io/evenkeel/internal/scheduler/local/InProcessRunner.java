@@ -7,7 +7,6 @@ import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.exec.broadcast.BroadcastSettings;
 import io.evenkeel.internal.exec.broadcast.BuiltOnExecutor;
 import io.evenkeel.internal.exec.broadcast.ExecutorBroadcasts;
-import io.evenkeel.internal.optimizer.OverlapLastWave;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.scheduler.driver.DriverRunner;
 import io.evenkeel.internal.scheduler.job.Providers;
@@ -62,7 +61,7 @@ public final class InProcessRunner extends DriverRunner {
             ClassLoader loader,
             BlockFiles files,
             AdaptiveRules rules) {
-        super(configuration, events, loader, rules, overlap(cluster, configuration));
+        super(configuration, events, loader, rules);
         this.cluster = cluster;
         this.loader = loader;
         this.files = files;
@@ -72,17 +71,6 @@ public final class InProcessRunner extends DriverRunner {
                 addExecutor();
             }
         });
-    }
-
-    private static OverlapLastWave overlap(ExecutorSize cluster, Configuration configuration) {
-        int processors = Runtime.getRuntime().availableProcessors();
-        return cluster.executors() == 1
-                ? OverlapLastWave.of(
-                        configuration,
-                        cluster.slots(),
-                        processors,
-                        cluster.heap().bytes())
-                : OverlapLastWave.OFF;
     }
 
     /** Nothing is transferred, so compression only saves memory, and the build side of a join is limited anyway. */

@@ -64,7 +64,7 @@ final class RunningAttempt {
         return executor;
     }
 
-    /** Returns whether it has no slot of its own: it runs in that of an attempt that waits, or shares the last wave. */
+    /** Returns whether it runs in the slot of an attempt that waits. */
     boolean isBorrowed() {
         return borrowed;
     }

@@ -28,9 +28,6 @@ final class TaskScheduler {
     /** The number of pending tasks whose preferred locations are checked. */
     private static final int MOST_LOOKED_AT = 1000;
 
-    /** After more waves, the idle slots of the last one cost too little. */
-    private static final int MAX_OVERLAPPED_WAVES = 8;
-
     private final ExecutorSlots executors;
     private final MapOutputTracker tracker;
     private final OutputCommitCoordinator coordinator;
@@ -71,33 +68,6 @@ final class TaskScheduler {
             launchInTurns(stages);
         }
         stages.forEach(this::launch);
-        if (executors.free() == 0 && executors.count() == 1 && !settings.speculation()) {
-            overlapLastWave(stages);
-        }
-    }
-
-    /**
-     * Starts the remaining tasks without slots if they would leave at least half of the slots idle. They would look slow
-     * to speculation, and a task that has failed may have lacked memory.
-     */
-    private void overlapLastWave(Map<StageState, JobId> stages) {
-        int slots = executors.slots();
-        int allowed = slots + slots / 2 - running.size();
-        Map<Task, JobId> remaining = new LinkedHashMap<>();
-        for (Map.Entry<StageState, JobId> stage : stages.entrySet()) {
-            TaskSet set = stage.getKey().active();
-            if (set != null && tracker.areComplete(set.stage().spec().inputs())) {
-                if (!set.stage().spec().overlapsLastWave() || set.size() > MAX_OVERLAPPED_WAVES * slots) {
-                    return;
-                }
-                set.pending(slots, this::isLaunchable).forEach(task -> remaining.put(task, stage.getValue()));
-            }
-        }
-        if (remaining.size() <= allowed
-                && remaining.keySet().stream().allMatch(task -> task.failedOn().isEmpty())) {
-            remaining.forEach((task, job) ->
-                    launch(job, task, running.values().iterator().next().executor(), true, false));
-        }
     }
 
     private void launch(StageState stage, JobId job) {

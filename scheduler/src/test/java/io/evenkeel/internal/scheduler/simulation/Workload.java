@@ -44,8 +44,7 @@ final class Workload {
                     "map",
                     new ShuffleId(shuffle),
                     1 + random.nextInt(12),
-                    List.of(),
-                    false);
+                    List.of());
             workload.slots += AdaptedReads.tasks(stage);
             workload.shuffles.add(stage);
         }
@@ -92,8 +91,7 @@ final class Workload {
                 from > 0 ? List.of() : AdaptedReads.someSites(random, inputs, tasks, unordered()),
                 someDeterminism(random),
                 "result",
-                List.of(),
-                false);
+                List.of());
         TreeMap<ShuffleId, ShuffleMapStage> producers = new TreeMap<>();
         inputs.forEach(input -> addProducers(input, producers));
         List<PartitionIndex> partitions =

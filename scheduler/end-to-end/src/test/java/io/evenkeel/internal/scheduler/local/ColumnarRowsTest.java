@@ -3,12 +3,15 @@ package io.evenkeel.internal.scheduler.local;
 import static io.evenkeel.aggregate.FieldAggregators.key;
 import static io.evenkeel.aggregate.FieldAggregators.sumDouble;
 import static io.evenkeel.aggregate.FieldAggregators.sumLong;
+import static io.evenkeel.dataset.WindowFunctions.rowNumber;
+import static io.evenkeel.sort.Ordering.ascending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.WindowedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.Condition;
 import io.evenkeel.function.SerializableBiFunction;
@@ -241,6 +244,18 @@ final class ColumnarRowsTest {
         } catch (ArithmeticException | NumberFormatException e) {
             return false;
         }
+    }
+
+    @Test
+    void theFunctionAfterAWindowIsAsPureAsItsOwnCode() throws IOException {
+        WindowedDataset<Row> window =
+                scan(sales(1, ROWS)).window(row -> row.getString("shop"), ascending(row -> row.getInt("id")));
+        assertThat(window.select(rowNumber(), (row, number) -> row.with("n", ColumnType.LONG, number))
+                        .explain())
+                .doesNotContain("Row by row");
+        assertThat(window.select(rowNumber(), (row, number) -> number + System.nanoTime())
+                        .explain())
+                .contains("Row by row", "nanoTime");
     }
 
     @Test

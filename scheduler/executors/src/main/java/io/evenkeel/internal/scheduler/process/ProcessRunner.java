@@ -13,7 +13,6 @@ import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.exec.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.AccumulatorId;
-import io.evenkeel.internal.optimizer.OverlapLastWave;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.rpc.DaemonThreads;
@@ -99,7 +98,7 @@ public final class ProcessRunner extends DriverRunner {
             EventBus events,
             ClassLoader loader,
             IntUnaryOperator way) {
-        super(configuration, events, loader, Providers.localRules(configuration), OverlapLastWave.OFF);
+        super(configuration, events, loader, Providers.localRules(configuration));
         this.size = size;
         this.loader = loader;
         this.way = way;
