@@ -29,13 +29,22 @@ public final class ColumnFields {
                 : Optional.empty();
     }
 
-    static Optional<ColumnType> typeOf(SerializableFunction<?, ?> field, Schema schema) {
+    /** Returns the schema of a function's results, if it is proven to make them from rows of a schema by the methods of {@code Row}. */
+    static Optional<Schema> schemaOf(SerializableFunction<?, ?> function, Schema schema) {
+        RowForm rows = formOf(schema);
+        return RowExpressions.schemaOf(LambdaAnalyzer.analyze(function, rows).result(), rows::find);
+    }
+
+    private static RowForm formOf(Schema schema) {
         List<RowForm> columns = new ArrayList<>();
         schema.columns()
                 .forEach(column -> columns.add(
                         new RowForm.Column(columns.size(), column.type().javaClass())));
-        Value result = LambdaAnalyzer.analyze(field, new RowForm.Elements(Row.class, columns, schema))
-                .result();
+        return new RowForm.Elements(Row.class, columns, schema);
+    }
+
+    static Optional<ColumnType> typeOf(SerializableFunction<?, ?> field, Schema schema) {
+        Value result = LambdaAnalyzer.analyze(field, formOf(schema)).result();
         if (result instanceof Value.NarrowedRow some
                 && some.row() instanceof Value.Input row
                 && row.path().isEmpty()) {

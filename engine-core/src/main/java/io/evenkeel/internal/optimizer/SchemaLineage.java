@@ -257,11 +257,12 @@ public final class SchemaLineage {
         return result;
     }
 
-    /** A selection of columns needs no placeholder. It does not count as proven, because set operations match its columns by position. */
+    /** A selection or change of columns needs no placeholder. It does not count as proven, because set operations match its columns by position. */
     private List<Schema> mapped(SerializableFunction<?, ?> function, List<Schema> input) {
         List<Schema> produced = produced(function);
         return produced.contains(PLACEHOLDER) && input.size() == 1 && !input.contains(PLACEHOLDER)
                 ? ColumnFields.typeOf(function, input.get(0))
+                        .or(() -> ColumnFields.schemaOf(function, input.get(0)).map(ColumnType::struct))
                         .filter(ColumnFields::isComparedAsItIs)
                         .flatMap(ColumnType::fields)
                         .map(List::of)

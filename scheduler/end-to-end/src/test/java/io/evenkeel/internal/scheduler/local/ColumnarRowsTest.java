@@ -259,6 +259,33 @@ final class ColumnarRowsTest {
     }
 
     @Test
+    void changedRowsAreTheirOwnKeysUnlessTheirNumbersMayDifferInScale() throws IOException {
+        List<Row> sales = sales(1, ROWS);
+        Dataset<Row> rows = scan(sales);
+        Dataset<Row> typed = rows.map(
+                        row -> row.with("id", row.getInt("id") % 3).rename("shop", "store"))
+                .map(row ->
+                        row.drop("units").with("price", ColumnType.decimal(5, 1), BigDecimal.valueOf(row.getInt("id"))))
+                .distinct();
+        assertThat(typed.explain()).contains("rows of keys");
+        assertThat(typed.map(row -> row.get("id") + " " + row.get("store") + " " + row.get("price"))
+                        .collect())
+                .containsExactlyInAnyOrderElementsOf(sales.stream()
+                        .map(sale ->
+                                sale.getInt("id") % 3 + " " + sale.get("shop") + " " + sale.getInt("id") % 3 + ".0")
+                        .collect(Collectors.toSet()));
+
+        Dataset<Row> ones =
+                rows.map(row -> row.with("one", ColumnType.DECIMAL, BigDecimal.ONE.setScale(row.getInt("id") % 3))
+                        .select("one"));
+        assertThat(sorted(ones.distinct().collect())).containsExactly("{one=1.00}");
+        Dataset<Row> ints = rows.map(row -> row.with("one", ColumnType.INT, 1).select("one"));
+        Dataset<Row> longs =
+                rows.map(row -> row.with("one", ColumnType.LONG, 1L).select("one"));
+        assertThat(ints.union(longs).distinct().count()).isOne();
+    }
+
+    @Test
     void rowsAreReducedAndSummed() {
         List<SerializableBiFunction<Row, Row, Row>> functions = List.of(
                 (a, b) -> a.with("id", a.getLong("id") + b.getInt("id")),
