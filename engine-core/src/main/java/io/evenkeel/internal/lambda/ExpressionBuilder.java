@@ -285,7 +285,10 @@ final class ExpressionBuilder {
     }
 
     private @Nullable Value ofList(String method, Value list) {
-        if (!(list instanceof Value.Input) || path.shapeOf(list) == null || path.findings.isNullable(list)) {
+        boolean isCollected = list instanceof Expression result && result.name().equals(Expression.FOLD);
+        if (!(isCollected || list instanceof Value.Input)
+                || path.shapeOf(list) == null
+                || path.findings.isNullable(list)) {
             return null;
         }
         return method.equals("isEmpty")
@@ -293,7 +296,7 @@ final class ExpressionBuilder {
                 : method.equals("size") ? size(list) : null;
     }
 
-    /** Returns whether a list of the input, which is not null, is empty on this path. */
+    /** Returns whether a list of the input or of a fold, which is not null, is empty on this path. */
     boolean isEmpty(Value list) {
         return path.holds(size(list), sign -> sign == 0);
     }

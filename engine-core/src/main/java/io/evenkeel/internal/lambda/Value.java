@@ -379,7 +379,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** Boxes or unboxes a value, or converts it to another primitive type. */
         public static final String CAST = "cast";
 
-        /** The number of elements in a list of the input. */
+        /** The number of elements in a list of the input, or in one that a {@link Fold} has collected. */
         public static final String SIZE = "size";
 
         /** The array of {@link String#split}. It takes the string, a constant pattern of one character or of a run of such, and the limit. */

@@ -92,7 +92,8 @@ final class ExpressionCompiler {
         RowForm form = compiled.get(expression);
         form = form != null ? form : inherit(expression, false);
         if (form == null && expression.name().equals(Expression.SIZE)) {
-            form = sizes(lists(find((Value.Input) expression.operands().get(0))));
+            Value list = expression.operands().get(0);
+            form = sizes(list instanceof Value.Input input ? lists(find(input)) : word(list));
         }
         if (form == null
                 && !expression.operands().isEmpty()

@@ -243,6 +243,17 @@ final class FoldKernelTest {
         assertThat(lists[1].value(2)).isExactlyInstanceOf(ArrayList.class);
     }
 
+    @Test
+    void aCollectedListHasASize() throws Exception {
+        check(order -> {
+            List<String> gifts =
+                    order.items().stream().filter(Item::gift).map(Item::sku).collect(Collectors.toList());
+            return new Summary(order.id(), gifts.isEmpty() ? -1 : order.items().size() - gifts.size(), null, gifts);
+        });
+        check(order ->
+                order.items().stream().map(Item::quantity).distinct().toList().size());
+    }
+
     record Twice(List<String> one, List<String> other) {}
 
     @Test
