@@ -142,6 +142,12 @@ public sealed interface RowForm extends InputShape {
         return all;
     }
 
+    /** Returns whether one of some columns has a type. */
+    default boolean hasType(BitSet columns, Class<?> type) {
+        Class<?>[] types = types();
+        return columns.stream().anyMatch(column -> types[column] == type);
+    }
+
     /** Returns the classes of the records and beans that it creates. */
     default List<RecordShape> shapes() {
         List<RecordShape> all = new ArrayList<>();

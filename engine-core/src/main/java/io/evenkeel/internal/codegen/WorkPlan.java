@@ -109,14 +109,13 @@ public record WorkPlan(
      */
     private static boolean isNumberOfObjects(RecordLoops records, Input input, Reads values, Reads read) {
         BitSet columns = read.components();
-        Class<?>[] types = records.form().types();
         return records.reads().rules().eliminatesCalls()
                 && (input.kind() == Kind.LONG || input.kind() == Kind.DOUBLE || input.kind() == Kind.SUMMAND)
                 && input.function() != null
                 && values.part() != null
                 && read.isPure()
                 && columns != null
-                && (columns.stream().anyMatch(column -> types[column] == String.class)
+                && (records.form().hasType(columns, String.class)
                         || records.form().hasScannedList(columns)
                         || isRow(values));
     }

@@ -100,6 +100,13 @@ final class Calls {
                 : virtual(resolved, arguments);
     }
 
+    /** Interprets the call of a function of a functional interface. */
+    Value apply(Class<?> type, Value function, List<Value> arguments) {
+        List<Value> all = new ArrayList<>(List.of(function));
+        all.addAll(arguments);
+        return virtual(MethodResolver.functionalMethod(type), all);
+    }
+
     /** Interprets a call that is dispatched on the class of its first argument. */
     Value virtual(Method resolved, List<Value> arguments) {
         step();

@@ -430,7 +430,7 @@ final class ListTraversal {
             element = first(receiver);
             state = State.IN_CALLBACK;
             if (element != null) {
-                apply(calls, Consumer.class, argument, element);
+                calls.apply(Consumer.class, argument, List.of(element));
             }
             state = State.DONE;
             return new Value.Computed(void.class);
@@ -444,10 +444,10 @@ final class ListTraversal {
         Value current = element;
         source = Special.UNSET;
         if ((name.equals("map") || name.equals("mapToObj")) && argument instanceof Value.Closure) {
-            element = current == null ? null : apply(calls, callback, argument, current);
+            element = current == null ? null : calls.apply(callback, argument, List.of(current));
             return newStream();
         } else if (name.equals("filter") && argument instanceof Value.Closure) {
-            element = current != null && path.holds(apply(calls, callback, argument, current), sign -> sign != 0)
+            element = current != null && path.holds(calls.apply(callback, argument, List.of(current)), sign -> sign != 0)
                     ? current
                     : null;
             return newStream();
@@ -478,10 +478,6 @@ final class ListTraversal {
     }
 
     @CanIgnoreReturnValue
-    private static Value apply(Calls calls, Class<?> type, Value function, Value argument) {
-        return calls.virtual(MethodResolver.functionalMethod(type), List.of(function, argument));
-    }
-
     private boolean isList(Value value) {
         return list instanceof Traversed.ListPart part
                 ? value instanceof Input && part.list().equals(path.shapeOf(value))

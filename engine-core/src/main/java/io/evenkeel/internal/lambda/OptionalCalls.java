@@ -169,7 +169,6 @@ final class OptionalCalls {
     }
 
     private static Value apply(Calls calls, Method method, Value function, OptionalOf optional) {
-        return calls.virtual(
-                MethodResolver.functionalMethod(method.getParameterTypes()[0]), List.of(function, optional.value()));
+        return calls.apply(method.getParameterTypes()[0], function, List.of(optional.value()));
     }
 }

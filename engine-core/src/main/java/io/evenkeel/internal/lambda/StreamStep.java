@@ -25,9 +25,7 @@ record StreamStep(
     /** A function with the interface through which the stream calls it. */
     record Stage(Class<?> type, Value function, boolean isFilter) {
         Value apply(Calls calls, Value... arguments) {
-            List<Value> all = new ArrayList<>(List.of(function));
-            all.addAll(List.of(arguments));
-            return calls.virtual(MethodResolver.functionalMethod(type), all);
+            return calls.apply(type, function, List.of(arguments));
         }
     }
 

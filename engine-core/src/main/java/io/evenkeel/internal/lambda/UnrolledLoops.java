@@ -22,7 +22,11 @@ final class UnrolledLoops {
     private static final int MAX_ELEMENTS = 32;
 
     /** An operation of a stream with its function. */
-    private record Step(Method operation, Value function) {}
+    private record Step(Method operation, Value function) {
+        Value apply(Calls calls, Value element) {
+            return calls.apply(operation.getParameterTypes()[0], function, List.of(element));
+        }
+    }
 
     private record Pipeline(List<Value> elements, List<Step> steps) {}
 
@@ -52,19 +56,14 @@ final class UnrolledLoops {
         if (pipeline != null) {
             return ofStream(calls, pipeline, method, arguments);
         }
-        return iterators.containsKey(receiver) ? ofIterator(method.getName(), receiver) : ofList(method, receiver);
+        Iterator<Value> iterator = iterators.get(receiver);
+        return iterator != null ? ofIterator(method.getName(), receiver, iterator) : ofList(method, receiver);
     }
 
     private @Nullable Value ofList(Method method, Value receiver) {
         boolean isStream = method.getName().equals("stream");
-        if (!(isStream || method.getName().equals("iterator"))
-                || path.expressions == null
-                || !path.expressions.lookups.isTable(receiver)
-                || !(((Captured) receiver).object() instanceof List<?> list)
-                || list.size() > MAX_ELEMENTS
-                || !list.stream()
-                        .allMatch(element -> element instanceof Record
-                                || (element != null && JdkCalls.isImmutable(element.getClass())))) {
+        List<?> list = isStream || method.getName().equals("iterator") ? constantList(receiver) : null;
+        if (list == null || list.size() > MAX_ELEMENTS || !list.stream().allMatch(UnrolledLoops::isValue)) {
             return null;
         }
         List<Value> elements = new ArrayList<>();
@@ -77,9 +76,17 @@ final class UnrolledLoops {
         return iterator;
     }
 
-    private @Nullable Value ofIterator(String method, Value receiver) {
-        Iterator<Value> iterator = iterators.get(receiver);
-        if (iterator == null || !iterator.hasNext()) {
+    private @Nullable List<?> constantList(Value value) {
+        boolean isTable = path.expressions != null && path.expressions.lookups.isTable(value);
+        return isTable && ((Captured) value).object() instanceof List<?> list ? list : null;
+    }
+
+    private static boolean isValue(@Nullable Object element) {
+        return element instanceof Record || (element != null && JdkCalls.isImmutable(element.getClass()));
+    }
+
+    private @Nullable Value ofIterator(String method, Value receiver, Iterator<Value> iterator) {
+        if (!iterator.hasNext()) {
             iterators.remove(receiver);
             return method.equals("hasNext") ? ComparisonCalls.truth(false) : null;
         }
@@ -130,7 +137,7 @@ final class UnrolledLoops {
         Value value = element;
         for (Step step : steps) {
             if (step.operation().getName().equals("map")) {
-                value = apply(calls, step, value);
+                value = step.apply(calls, value);
             } else if (!passes(calls, step, value)) {
                 return null;
             }
@@ -139,11 +146,6 @@ final class UnrolledLoops {
     }
 
     private boolean passes(Calls calls, Step step, Value element) {
-        return path.holds(apply(calls, step, element), sign -> sign != 0);
-    }
-
-    private static Value apply(Calls calls, Step step, Value element) {
-        Method applied = MethodResolver.functionalMethod(step.operation().getParameterTypes()[0]);
-        return calls.virtual(applied, List.of(step.function(), element));
+        return path.holds(step.apply(calls, element), sign -> sign != 0);
     }
 }

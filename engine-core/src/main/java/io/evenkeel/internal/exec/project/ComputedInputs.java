@@ -21,8 +21,8 @@ import java.util.Objects;
  * accumulators read them like columns of the source. Confined to the task's thread.
  */
 final class ComputedInputs {
-    /** @param isPrimitive whether only primitives are computed, so that a loop of calls creates no objects either */
-    private record Input(int index, FunctionEvaluator evaluator, boolean isPrimitive) {}
+    /** @param callsEachRow whether a loop of calls may compute it, which is so if that creates no objects either */
+    private record Input(int index, FunctionEvaluator evaluator, boolean callsEachRow) {}
 
     private final RecordLoops records;
     private final WorkPlan plan;
@@ -50,7 +50,7 @@ final class ComputedInputs {
             plan(columns.length);
         }
         for (Input input : inputs) {
-            columns = input.evaluator().evaluate(columns, rows.end(), into.positions, into.size, input.isPrimitive());
+            columns = input.evaluator().evaluate(columns, rows.end(), into.positions, into.size, input.callsEachRow());
             if (columns == null) {
                 called.set(input.index());
                 width = -1;

@@ -33,19 +33,14 @@ final class FunctionEvaluator {
                 VectorizedFunction vectorized = VectorizedFunction.of(
                         records.form(), function, computed.rows().form(), computed.firstColumn());
                 vectorized.fallBackTo(this::call);
-                if (computed.areNumbers() && readsDecimals(records.form(), computed.used())) {
+                // Arithmetic on decimals costs less than looking its results up, and few of its inputs repeat.
+                if (computed.areNumbers() && records.form().hasType(computed.used(), BigDecimal.class)) {
                     shortcuts.addFirst(vectorized);
                 } else {
                     shortcuts.add(vectorized);
                 }
             }
         }
-    }
-
-    /** Arithmetic on decimals costs less than looking its results up, and few of its inputs repeat. */
-    private static boolean readsDecimals(RowForm form, BitSet used) {
-        Class<?>[] types = form.types();
-        return used.stream().anyMatch(column -> types[column] == BigDecimal.class);
     }
 
     /**

@@ -84,8 +84,10 @@ public sealed class ScanBatch permits ConstructingBatch, RescalingBatch {
 
     /** Works like {@link #of(RowClass)} for a text format, in which a decimal that does not fit its column makes a bad row. */
     public static Optional<ScanBatch> ofText(RowClass rows) {
+        if (!ScanLayout.canCheckDecimals(rows)) {
+            return Optional.empty();
+        }
         return ScanLayout.of(rows)
-                .filter(layout -> ScanLayout.canCheckDecimals(rows))
                 .map(layout -> rows.checksDecimals()
                         ? new RescalingBatch(layout, rows.schema().orElseThrow())
                         : new ScanBatch(layout));
