@@ -7,7 +7,6 @@ import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.optimizer.ColumnFields;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinMatch;
@@ -75,10 +74,7 @@ record FieldJoin(
 
     private PlanNode joined(CallSite site, Dataset<?> left, Dataset<?> right) {
         left.requireSameSession(operation, right);
-        JoinKeyCasts casts = ColumnFields.typeOf(leftKey, left.node)
-                .filter(ColumnFields::isComparedAsItIs)
-                .filter(columns -> ColumnFields.typeOf(rightKey, right.node).equals(Optional.of(columns)))
-                .map(JoinKeyCasts::ofColumns)
+        JoinKeyCasts casts = ColumnKeyCasts.of(leftKey, left.node, rightKey, right.node)
                 .orElseGet(() -> JoinKeyCasts.of(site, FieldType.of(leftKey), FieldType.of(rightKey)));
         RowJoinKeys.requireComparable(site, left, leftKey, right, rightKey);
         KeyedDataset<Object, Object> lefts = keyed(site, left, leftKey, casts.left());

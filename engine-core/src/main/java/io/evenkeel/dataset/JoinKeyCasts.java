@@ -12,7 +12,6 @@ import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
 
@@ -25,13 +24,6 @@ import java.util.Optional;
 record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right) {
 
     private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
-
-    /** Returns the conversions for keys that are columns of one {@linkplain ColumnFields#isComparedAsItIs plain} type on both sides. */
-    static JoinKeyCasts ofColumns(ColumnType type) {
-        SerializableFunction<Object, Object> cast =
-                type.fields().isPresent() ? new CompleteKey() : SameValue.function();
-        return new JoinKeyCasts(cast, cast);
-    }
 
     static JoinKeyCasts of(CallSite site, FieldType left, FieldType right) {
         if (left.type() == Pair.class
@@ -102,7 +94,7 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
         return key == null || value == null ? null : new Pair<>(key, value);
     }
 
-    private static SerializableFunction<Object, Object> toLong(Class<?> type) {
+    static SerializableFunction<Object, Object> toLong(Class<?> type) {
         return type == Long.class || !TypeEquality.isInteger(type)
                 ? SameValue.function()
                 : JoinKeyCasts::widenedInteger;

@@ -37,6 +37,10 @@ final class RowConversions {
     }
 
     private static TableLayout layout(Dataset<?> rows, CallSite site) {
+        Optional<Schema> derived = SchemaLineage.ofAnalyzedRows(rows.node);
+        if (derived.isPresent()) {
+            return TableLayout.byName(derived.get());
+        }
         List<?> sample = rows.take(site, SAMPLED_ROWS);
         if (!sample.isEmpty()) {
             return TableLayout.ofAll(sample);

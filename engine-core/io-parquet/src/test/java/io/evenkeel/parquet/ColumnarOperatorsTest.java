@@ -261,6 +261,54 @@ final class ColumnarOperatorsTest {
     }
 
     @Test
+    void joinKeysOfRowsMayDifferInTheirNamesAndIntegerTypes() {
+        Dataset<Row> others = rows.filter(row -> row.getLong("id") % 3 == 0)
+                .map(row -> row.select("user", "page").rename("page", "url").rename("user", "page"))
+                .map(row -> row.with("page", ColumnType.LONG, row.get("page")));
+        Set<Key> keys = ALL.stream()
+                .filter(visit -> visit.id() % 3 == 0 && visit.page() != null)
+                .map(visit -> new Key(visit.user(), visit.page()))
+                .collect(Collectors.toSet());
+        assertSameRows(
+                inColumns(
+                        rows.semiJoin(others, row -> row.select("user", "page"), row -> row.select("page", "url"))
+                                .toRecords(Visit.class),
+                        Visit.class),
+                ALL.stream()
+                        .filter(visit -> keys.contains(new Key(visit.user(), visit.page())))
+                        .toList());
+
+        Set<Long> scores = ALL.stream()
+                .filter(visit -> visit.score() != null)
+                .map(visit -> (long) visit.score())
+                .collect(Collectors.toSet());
+        assertSameRows(
+                inColumns(visits.antiJoin(rows, Visit::id, row -> row.get("score")), Visit.class),
+                ALL.stream().filter(visit -> !scores.contains(visit.id())).toList());
+    }
+
+    @Test
+    void theSchemaAfterAJoinAndAMapNeedsNoRows() {
+        Dataset<Row> none = rows.filter(row -> row.getLong("id") < 0)
+                .join(
+                        rows,
+                        row -> row.get("id"),
+                        row -> row.get("user"),
+                        (left, right) ->
+                                left.select("id", "score").with("other", ColumnType.STRING, right.getString("page")));
+
+        assertThat(none.schema()).hasToString("(id Long, score Integer, other String)");
+        assertThat(none.toRows().collect()).isEmpty();
+    }
+
+    @Test
+    void theSchemaOfAFunctionThatMayReturnSeveralIsSampled() {
+        Dataset<Row> mixed = rows.map(row -> row.getLong("id") % 2 == 0 ? row.select("id") : row.select("id", "user"));
+
+        assertThat(mixed.schema().names()).containsExactly("id", "user");
+    }
+
+    @Test
     void aLimitPassesWholeBatches() {
         assertThat(inColumns(visits.limit(ROWS + 1), Visit.class)).isEqualTo(ALL);
         for (int limit : new int[] {5_119, 5_120, 5_121}) {

@@ -447,9 +447,10 @@ final class ListTraversal {
             element = current == null ? null : calls.apply(callback, argument, List.of(current));
             return newStream();
         } else if (name.equals("filter") && argument instanceof Value.Closure) {
-            element = current != null && path.holds(calls.apply(callback, argument, List.of(current)), sign -> sign != 0)
-                    ? current
-                    : null;
+            element =
+                    current != null && path.holds(calls.apply(callback, argument, List.of(current)), sign -> sign != 0)
+                            ? current
+                            : null;
             return newStream();
         } else if (!hasResults && (name.equals("toList") || (name.equals("collect") && argument.equals(TO_LIST)))) {
             state = State.DONE;

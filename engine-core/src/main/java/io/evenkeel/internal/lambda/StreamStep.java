@@ -2,7 +2,6 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.lambda.Value.Constant;
 import io.evenkeel.internal.record.Primitives;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -36,32 +36,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Follows schemas from the sources of a plan through the operators that pass rows on unchanged. An instance serves one call. */
 public final class SchemaLineage {
-
-    /**
-     * The possible schemas of a value, or those of its sides if it is a pair; empty where they are unknown.
-     *
-     * @param grouped those of the rows in the value of a pair, if that is a group
-     */
-    private record Known(List<Schema> own, List<Schema> key, List<Schema> value, List<Schema> grouped) {
-
-        static final Known NOTHING = of(List.of());
-
-        static Known of(List<Schema> own) {
-            return new Known(own, List.of(), List.of(), List.of());
-        }
-
-        static Known ofPair(List<Schema> key, List<Schema> value) {
-            return new Known(List.of(), key, value, List.of());
-        }
-
-        static Known ofGroup(List<Schema> rows) {
-            return new Known(List.of(), List.of(), List.of(), rows);
-        }
-    }
 
     /** Stands for the unknown schemas of the rows that a function returns, whose numbers may have any class and scale. */
     private static final Schema PLACEHOLDER = Schema.of().with("placeholder", ColumnType.ANY);
@@ -69,6 +46,8 @@ public final class SchemaLineage {
     /** What has a schema besides the rows that are proven to be {@link Row}s. */
     private enum Scope {
         PROVEN,
+        /** Only an optimisation may use these: results, such as those of set operations, must not depend on the analysis. */
+        DERIVED,
         PLACEHOLDERS,
         ROW_CLASSES
     }
@@ -81,21 +60,27 @@ public final class SchemaLineage {
 
     /** Returns the schema of the class that a reader or a function has declared for the rows of a plan. */
     public static Optional<Schema> ofRowClass(PlanNode root) {
-        return single(new SchemaLineage(Scope.ROW_CLASSES).follow(root));
+        return new SchemaLineage(Scope.ROW_CLASSES).follow(root).single();
     }
 
     /** Returns the schema if the rows of a plan are proven to be {@link Row}s that all have it. */
     public static Optional<Schema> of(PlanNode root) {
-        return single(possible(root));
+        return new SchemaLineage(Scope.PROVEN).follow(root).single();
     }
 
-    private static Optional<Schema> single(List<Schema> schemas) {
-        return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
+    /** Returns the schema of all rows that are not null, if it follows from the plan and the bytecode of its functions. */
+    public static Optional<Schema> ofAnalyzedRows(PlanNode root) {
+        return derived(root).single();
+    }
+
+    /** Follows the schemas also through joins and through the user's functions. */
+    static KnownSchemas derived(PlanNode root) {
+        return new SchemaLineage(Scope.DERIVED).follow(root);
     }
 
     /** Returns distinct schemas such that each row of a plan is proven to have one of them, or else an empty list. */
     public static List<Schema> possible(PlanNode root) {
-        return new SchemaLineage(Scope.PROVEN).follow(root);
+        return new SchemaLineage(Scope.PROVEN).follow(root).own();
     }
 
     /**
@@ -104,7 +89,7 @@ public final class SchemaLineage {
      */
     public static List<Schema> withPlaceholders(PlanNode root) {
         return new SchemaLineage(Scope.PROVEN).hasOrigin(root)
-                ? new SchemaLineage(Scope.PLACEHOLDERS).follow(root)
+                ? new SchemaLineage(Scope.PLACEHOLDERS).follow(root).own()
                 : List.of();
     }
 
@@ -135,25 +120,25 @@ public final class SchemaLineage {
                 || contains(type.fields().stream().toList(), wanted);
     }
 
-    private List<Schema> follow(PlanNode root) {
-        if (!hasOrigin(root)) {
-            return List.of();
+    private KnownSchemas follow(PlanNode root) {
+        if (scope != Scope.DERIVED && !hasOrigin(root)) {
+            return KnownSchemas.NOTHING;
         }
-        Map<NodeId, Known> known = new HashMap<>();
+        Map<NodeId, KnownSchemas> known = new HashMap<>();
         for (PlanNode node : PlanOrder.of(root)) {
-            List<Known> inputs = node.inputs().stream()
-                    .map(input -> known.getOrDefault(input.id(), Known.NOTHING))
+            List<KnownSchemas> inputs = node.inputs().stream()
+                    .map(input -> known.getOrDefault(input.id(), KnownSchemas.NOTHING))
                     .toList();
             known.put(node.id(), of(node, inputs));
         }
-        return known.getOrDefault(root.id(), Known.NOTHING).own();
+        return known.getOrDefault(root.id(), KnownSchemas.NOTHING);
     }
 
     /** A schema must come through the first input, so following those rules out most plans without visiting all nodes. */
     private boolean hasOrigin(PlanNode root) {
         for (PlanNode node = root;
-                of(node, Collections.nCopies(node.inputs().size(), Known.NOTHING))
-                        .equals(Known.NOTHING);
+                of(node, Collections.nCopies(node.inputs().size(), KnownSchemas.NOTHING))
+                        .equals(KnownSchemas.NOTHING);
                 node = node.inputs().get(0)) {
             if (node.inputs().isEmpty()) {
                 return node instanceof SourceNode source && source.schemas().isPresent();
@@ -162,112 +147,114 @@ public final class SchemaLineage {
         return true;
     }
 
-    private Known of(PlanNode node, List<Known> inputs) {
+    private KnownSchemas of(PlanNode node, List<KnownSchemas> inputs) {
         if (node instanceof SourceNode source) {
-            return Known.of(source.schemas()
+            return KnownSchemas.of(source.schemas()
                     .map(kept -> scope == Scope.PLACEHOLDERS ? kept.withPlaceholders() : kept.possible())
                     .orElseGet(() -> read(source.source())));
         } else if (node instanceof PipeNode pipe) {
             return piped(pipe.operator(), inputs.get(0));
         } else if (node instanceof ExchangeNode exchange) {
-            Known pairs = keyed(exchange.key(), exchange.value(), inputs.get(0));
+            KnownSchemas pairs = keyed(exchange.key(), exchange.value(), inputs.get(0));
             return exchange.combiner()
                     .map(combiner -> combined(combiner, pairs))
                     .orElse(pairs);
         } else if (node instanceof ReduceNode reduce) {
             return reduced(reduce.operator(), inputs);
         } else if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace reduce) {
-            List<Known> sides = new ArrayList<>();
+            List<KnownSchemas> sides = new ArrayList<>();
             reduce.sides().forEach(side -> sides.add(keyed(side.key(), side.value(), inputs.get(sides.size()))));
             return reduced(reduce.operator(), sides);
         }
         boolean passesRows = node instanceof CacheNode
                 || node instanceof UnionNode
                 || (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Coalesce);
-        return passesRows ? common(inputs) : Known.NOTHING;
+        return passesRows ? KnownSchemas.anyOf(inputs) : KnownSchemas.NOTHING;
     }
 
-    private static Known common(List<Known> inputs) {
-        return new Known(
-                anyOf(inputs, Known::own),
-                anyOf(inputs, Known::key),
-                anyOf(inputs, Known::value),
-                anyOf(inputs, Known::grouped));
+    private KnownSchemas keyed(SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, KnownSchemas rows) {
+        return pair(applied(key, rows), applied(value, rows));
     }
 
-    private static List<Schema> anyOf(List<Known> inputs, Function<Known, List<Schema>> part) {
-        return inputs.stream().map(part).anyMatch(List::isEmpty)
-                ? List.of()
-                : inputs.stream().map(part).flatMap(List::stream).distinct().toList();
+    private KnownSchemas pair(KnownSchemas key, KnownSchemas value) {
+        return scope == Scope.DERIVED
+                ? KnownSchemas.ofPair(key, value)
+                : KnownSchemas.ofPair(KnownSchemas.of(key.own()), KnownSchemas.of(value.own()));
     }
 
-    private Known keyed(SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, Known rows) {
-        return Known.ofPair(applied(key, rows).own(), applied(value, rows).own());
-    }
-
-    private Known combined(Combiner<Object, Object> combiner, Known pairs) {
+    private KnownSchemas combined(Combiner<Object, Object> combiner, KnownSchemas pairs) {
         boolean selectsValue = combiner.selectsValue() || combiner.equals(GroupKeys.ORIGINAL);
         // a reduce function returns a value of the same class, but perhaps a row of another schema
         boolean keepsClass = scope == Scope.ROW_CLASSES
                 && combiner instanceof ObjectCombiner<?, ?> own
                 && own.add().equals(own.merge());
-        return selectsValue || keepsClass ? pairs : Known.ofPair(pairs.key(), List.of());
+        return selectsValue || keepsClass ? pairs : pair(pairs.key(), KnownSchemas.NOTHING);
     }
 
-    private Known reduced(ReduceOperator operator, List<Known> sides) {
-        Known first = sides.get(0);
+    private KnownSchemas reduced(ReduceOperator operator, List<KnownSchemas> sides) {
+        KnownSchemas first = sides.get(0);
         if (operator instanceof ReduceOperator.Rows || operator instanceof ReduceOperator.Sort) {
-            return Known.of(common(sides).value());
+            return KnownSchemas.anyOf(sides).value();
         } else if (operator instanceof ReduceOperator.Aggregate aggregate) {
-            return combined(aggregate.combiner(), common(sides));
+            return combined(aggregate.combiner(), KnownSchemas.anyOf(sides));
         } else if (operator instanceof ReduceOperator.AnyJoin join) {
-            return join.type().emitsPairs() ? Known.NOTHING : first;
+            return join.type().emitsPairs() ? joined(first, sides.get(sides.size() - 1)) : first;
         } else if (operator instanceof ReduceOperator.Group) {
-            return Known.ofGroup(common(sides).value());
+            return KnownSchemas.ofGroup(KnownSchemas.anyOf(sides).value().own());
         } else if (operator instanceof ReduceOperator.Cogroup) {
-            return Known.ofPair(common(sides).key(), List.of());
+            return pair(KnownSchemas.anyOf(sides).key(), KnownSchemas.NOTHING);
         }
-        return operator instanceof ReduceOperator.Pairs ? common(sides) : Known.NOTHING;
+        return operator instanceof ReduceOperator.Pairs ? KnownSchemas.anyOf(sides) : KnownSchemas.NOTHING;
     }
 
-    private Known piped(Operator<?, ?> operator, Known input) {
+    private KnownSchemas joined(KnownSchemas left, KnownSchemas right) {
+        return scope == Scope.DERIVED
+                ? pair(KnownSchemas.anyOf(List.of(left.key(), right.key())), pair(left.value(), right.value()))
+                : KnownSchemas.NOTHING;
+    }
+
+    private KnownSchemas piped(Operator<?, ?> operator, KnownSchemas input) {
         if (operator instanceof MapOperator<?, ?> map) {
             return applied(map.function(), input);
         } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
             SerializableFunction<?, ?> function = flatMap.function();
-            return Known.of(function instanceof Projections.PairValue<?, ?> ? input.grouped() : produced(function));
+            return KnownSchemas.of(
+                    function instanceof Projections.PairValue<?, ?> ? input.grouped() : produced(function));
         } else if (operator instanceof ContentOperator) {
-            return Known.ofPair(List.of(), input.own());
+            return pair(KnownSchemas.NOTHING, input);
         }
-        return operator.selectsRows() ? input : Known.NOTHING;
+        return operator.selectsRows() ? input : KnownSchemas.NOTHING;
     }
 
-    private Known applied(SerializableFunction<?, ?> function, Known input) {
-        Known result = input;
+    private KnownSchemas applied(SerializableFunction<?, ?> function, KnownSchemas input) {
+        KnownSchemas result = input;
         for (SerializableFunction<?, ?> step : Projections.steps(function)) {
             if (step instanceof Projections.ToPair<?, ?, ?> both) {
                 result = keyed(both.key(), both.value(), result);
             } else if (step instanceof Projections.PairKey<?, ?>) {
-                result = Known.of(result.key());
+                result = result.key();
             } else {
-                result = Known.of(
-                        step instanceof Projections.PairValue<?, ?> ? result.value() : mapped(step, result.own()));
+                result = step instanceof Projections.PairValue<?, ?> ? result.value() : mapped(step, result);
             }
         }
         return result;
     }
 
-    /** A selection or change of columns needs no placeholder. It does not count as proven, because set operations match its columns by position. */
-    private List<Schema> mapped(SerializableFunction<?, ?> function, List<Schema> input) {
+    private KnownSchemas mapped(SerializableFunction<?, ?> function, KnownSchemas input) {
         List<Schema> produced = produced(function);
-        return produced.contains(PLACEHOLDER) && input.size() == 1 && !input.contains(PLACEHOLDER)
-                ? ColumnFields.typeOf(function, input.get(0))
-                        .or(() -> ColumnFields.schemaOf(function, input.get(0)).map(ColumnType::struct))
-                        .filter(ColumnFields::isComparedAsItIs)
-                        .flatMap(ColumnType::fields)
-                        .map(List::of)
-                        .orElse(produced)
-                : produced;
+        if (scope == Scope.DERIVED && produced.isEmpty()) {
+            return input.after(function);
+        } else if (!produced.contains(PLACEHOLDER)
+                || input.own().size() != 1
+                || input.own().contains(PLACEHOLDER)) {
+            return KnownSchemas.of(produced);
+        }
+        // A selection or change of columns needs no placeholder.
+        return KnownSchemas.of(input.after(function)
+                .single()
+                .filter(schema -> ColumnFields.isComparedAsItIs(ColumnType.struct(schema)))
+                .map(List::of)
+                .orElse(produced));
     }
 
     private List<Schema> produced(SerializableFunction<?, ?> function) {
@@ -276,7 +263,7 @@ public final class SchemaLineage {
         } else if (function instanceof MixedRowProducer rows) {
             return rows.schemas();
         }
-        if (scope == Scope.PROVEN) {
+        if (scope == Scope.PROVEN || scope == Scope.DERIVED) {
             return List.of();
         }
         Class<?> type = FieldType.of(function).type();

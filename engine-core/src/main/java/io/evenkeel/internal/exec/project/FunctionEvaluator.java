@@ -3,13 +3,11 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
-import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
