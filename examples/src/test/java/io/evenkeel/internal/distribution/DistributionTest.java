@@ -132,24 +132,25 @@ final class DistributionTest {
         Outcome later =
                 distribution.run("submit", "--driver-java-options", "-Xlog:class+load:file=" + log, "probe", "show");
         assertThat(later.exitCode()).isZero();
-        assertThat(Files.readString(log)).contains("Launcher source: shared objects file (top)");
+        assertThat(Files.readString(log)).contains("Launcher source: shared objects file", "picocli.CommandLine source: shared objects file");
     }
 
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
     @Test
     @Tag("slow")
     @EnabledForJreRange(max = JRE.JAVA_24)
-    void nothingIsCompiledWhileTheArchiveIsMade() throws Exception {
+    void nothingIsCompiledWhileAnArchiveIsMade() throws Exception {
         Path commands = directory.resolve("commands");
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"))
                 .with("JAVA_HOME", recordingJdk("java.home", commands));
 
-        assertThat(distribution.run("example", "probe", "show").exitCode()).isZero();
+        assertThat(distribution.run("example", "--master", "local-cluster[1,1,256]", "probe", "show").exitCode()).isZero();
 
         List<String> lines = Files.readAllLines(commands);
-        assertThat(lines).hasSize(2);
-        assertThat(lines.get(0)).contains("-XX:ArchiveClassesAtExit=").contains(" -Xint ");
-        assertThat(lines.get(1)).contains("-XX:SharedArchiveFile=").doesNotContain("-Xint");
+        assertThat(lines).hasSize(4);
+        assertThat(lines.get(1)).contains("-Xshare:dump");
+        assertThat(lines.get(2)).contains(" -Xint -XX:ArchiveClassesAtExit=");
+        assertThat(lines.get(3)).contains("-XX:SharedArchiveFile=").doesNotContain("-Xint");
     }
 
     @Test

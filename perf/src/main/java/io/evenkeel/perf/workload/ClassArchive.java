@@ -1,5 +1,7 @@
 package io.evenkeel.perf.workload;
 
+import io.evenkeel.examples.ArchivedClasses;
+import java.util.function.Function;
 import io.evenkeel.examples.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ import java.util.jar.Manifest;
 final class ClassArchive {
 
     /**
-     * Disables the JIT while an archive is created: JDK 17 records which methods are queued for compilation, and a JVM
+     * Disables the JIT while the executors' archive is created: JDK 17 records which methods are queued for compilation, and a JVM
      * that starts from the archive never compiles them (JDK-8306460).
      */
     private static final String INTERPRETED = "-Xint";
@@ -81,12 +83,16 @@ final class ClassArchive {
             return;
         }
         if (IS_CACHE) {
-            make(file, directory, "-XX:AOTCacheOutput=");
+            make(file, output -> rehearsal(Rehearsal.class, directory, "-XX:AOTCacheOutput=" + output));
         } else {
-            make(file, directory, INTERPRETED, AT_EXIT);
+            Path list = file.resolveSibling(file.getFileName() + ".classes");
+            run(rehearsal(ArchivedClasses.class, directory, "-XX:DumpLoadedClassList=" + list));
+            make(file, output -> dump(list, output));
+            Files.deleteIfExists(list);
         }
         if (command.stream().anyMatch(word -> word.endsWith(PerfCommand.OWN_PROCESSES))) {
-            make(ofExecutors(file), directory, "-Devenkeel.executor.extraJavaOptions=" + INTERPRETED + " " + AT_EXIT);
+            String options = "-Devenkeel.executor.extraJavaOptions=" + INTERPRETED + " " + AT_EXIT;
+            make(ofExecutors(file), output -> rehearsal(Rehearsal.class, directory, options + output));
         }
     }
 
@@ -95,26 +101,38 @@ final class ClassArchive {
         return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.\\w+$", "-executors.jsa"));
     }
 
-    /**
-     * @param options JVM options; the output path is appended to the last. If the JVM writes no file, there is no
-     *     archive
-     */
-    private void make(Path made, Path directory, String... options) throws IOException, InterruptedException {
+    /** Runs the command for an output path. If that writes no file, there is no archive. */
+    private static void make(Path made, Function<Path, List<String>> command) throws IOException, InterruptedException {
         Path unfinished = made.resolveSibling(made.getFileName() + ".tmp");
-        List<String> line = new ArrayList<>(command);
-        line.addAll(1, SILENT);
-        line.addAll(1, List.of(options));
-        line.set(options.length, line.get(options.length) + unfinished);
-        line.add(line.size() - 1, Rehearsal.class.getName());
+        run(command.apply(unfinished));
+        if (Files.exists(unfinished)) {
+            Files.move(unfinished, made, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private List<String> rehearsal(Class<?> main, Path directory, String option) {
+        List<String> line = with(option);
+        line.add(line.size() - 1, main.getName());
         line.addAll(List.of("W8", "zipf", "1", directory.toString()));
-        new ProcessBuilder(line)
+        return line;
+    }
+
+    private List<String> dump(Path list, Path output) {
+        return List.of(
+                command.get(0),
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + list,
+                "-XX:SharedArchiveFile=" + output,
+                "-cp",
+                command.get(command.size() - 2));
+    }
+
+    private static void run(List<String> command) throws IOException, InterruptedException {
+        new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start()
                 .waitFor();
-        if (Files.exists(unfinished)) {
-            Files.move(unfinished, made, StandardCopyOption.ATOMIC_MOVE);
-        }
     }
 
     /** Returns the command, with the archive option if the archive exists. */

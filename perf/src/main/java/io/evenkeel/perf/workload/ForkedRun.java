@@ -1,5 +1,6 @@
 package io.evenkeel.perf.workload;
 
+import java.lang.management.ManagementFactory;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.internal.storage.FileTree;
 import java.io.BufferedReader;
@@ -49,6 +50,9 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
 
     private static final Path HUGE_PAGES_MODES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
+    /** The option that the launcher has given this process if it may set the priorities of threads. */
+    private static final String PRIORITIES = "-XX:ThreadPriorityPolicy=1";
+
     /** The property in which the launcher sets the logging configuration. */
     private static final String LOGGING = "logback.configurationFile";
 
@@ -66,6 +70,9 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         if (Files.isReadable(HUGE_PAGES_MODES)
                 && !Files.readString(HUGE_PAGES_MODES).contains("[never]")) {
             options.add(HUGE_PAGES);
+        }
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(PRIORITIES)) {
+            options.add(PRIORITIES);
         }
         String logging = System.getProperty(LOGGING);
         if (logging != null) {

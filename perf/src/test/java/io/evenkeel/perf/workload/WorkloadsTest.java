@@ -56,7 +56,6 @@ class WorkloadsTest {
     void aRunInAProcessOfItsOwnIsMeasuredAndLeavesItsInputsOnly() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        // -Xmixed speeds up the training run for the class data archive, which is otherwise interpreted.
         int code = new PerfCommand()
                 .run(
                         List.of(
@@ -66,8 +65,6 @@ class WorkloadsTest {
                                 "2",
                                 "--heap",
                                 "256m",
-                                "--jvm-option",
-                                "-Xmixed",
                                 "--jvm-option",
                                 "-XX:TieredStopAtLevel=1",
                                 "--directory",

@@ -67,7 +67,7 @@ final class CommandGrammar {
     }
 
     /**
-     * Loads picocli, whose class files are too old for the JVM's class data archive. It initializes no other class of the engine,
+     * Loads picocli, whose old class files the JVM verifies even in a class data archive. It initializes no other class of the engine,
      * so another thread may run it.
      */
     static void preload() {

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.launcher;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.error.EngineException;
@@ -312,6 +314,19 @@ final class StartScriptTest {
                     .contains(own)
                     .doesNotContain(huge);
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void threadPrioritiesNeedRootAndDoNotUndoNice() throws Exception {
+        String policy = "-XX:ThreadPriorityPolicy=1";
+        boolean isRoot = Files.getAttribute(Path.of("/proc/sys"), "unix:uid")
+                .equals(Files.getAttribute(directory, "unix:uid"));
+        boolean isNice = !read(new ProcessBuilder("nice").start()).equals(List.of("0"));
+        assertThat(script(List.of("submit", "a")).jvmOptions().contains(policy)).isEqualTo(isRoot && !isNice);
+        assertThat(read(start(List.of("nice", scriptPath().toString()), List.of("submit", "a"), Map.of())))
+                .contains("submit")
+                .doesNotContain(policy);
     }
 
     @Test
