@@ -20,7 +20,6 @@ final class ComparedFields {
     private final int width;
 
     private long[] words = {};
-    private int capacity;
     private int size;
 
     /** The words of the current rows. */
@@ -133,15 +132,6 @@ final class ComparedFields {
         return (int) (signed >> (Long.SIZE - 1) | (difference | -difference) >>> (Long.SIZE - 1));
     }
 
-    /** Returns the number of groups that have had a row. */
-    int size() {
-        return size;
-    }
-
-    int capacity() {
-        return capacity;
-    }
-
     long groupBytes() {
         return (long) Long.BYTES * width + (long) GroupStrings.GROUP_BYTES * strings.length;
     }
@@ -156,7 +146,6 @@ final class ComparedFields {
 
     /** Grows to this many groups. */
     void resize(int groups) {
-        capacity = groups;
         for (GroupStrings field : strings) {
             field.resize(groups);
         }

@@ -91,6 +91,24 @@ final class GroupRows {
         return read(first, count, new Batch(Objects.requireNonNull(type)));
     }
 
+    /** Returns a new batch of the rows of any groups, up to {@link #rowsAtATime}. */
+    Batch pick(int[] ids, int count) {
+        int[] wanted = new int[count];
+        Arrays.setAll(wanted, i -> positions[ids[i]]);
+        Batch batch = new Batch(Objects.requireNonNull(type));
+        Objects.requireNonNull(rows).take(wanted, count, batch);
+        return batch;
+    }
+
+    int rowsAtATime() {
+        return Objects.requireNonNull(rows).rowsAtATime();
+    }
+
+    /** Returns the number of groups that have a row. */
+    int groups() {
+        return groups;
+    }
+
     /** Works like {@link #get}, but reuses the vectors and flat dictionaries of its previous result. */
     Batch getTransient(int first, int count) {
         reused = reused == null ? new Batch(Objects.requireNonNull(type)) : reused;

@@ -52,6 +52,9 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     /** The same for a function that has a {@link SelectionTable}. */
     private @Nullable ComparedFields fields;
 
+    /** Null unless the function is proven to return one of its arguments and {@link #ranks} is not in use yet. */
+    private @Nullable StoredRivals rivals;
+
     private final ObjectSlots ranks;
     private final GroupRows stored;
     private final BatchPicker picker = new BatchPicker();
@@ -83,6 +86,7 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
                 : selection instanceof Selection.Largest ? new BestRanks(true) : null;
         this.fields = analysis.newComparedFields();
         this.stored = new GroupRows(codecs);
+        this.rivals = selection instanceof Selection.Proven ? new StoredRivals(stored) : null;
         this.pending = BatchBuilder.ofValues(codecs);
     }
 
@@ -150,9 +154,11 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
     }
 
     private void boxRanks() {
-        if (fields != null) {
-            useRowsAsRanks(fields.size(), fields.capacity());
+        if (rivals != null) {
+            flush();
+            useRowsAsRanks(stored.groups(), hasWinner.length);
             fields = null;
+            rivals = null;
         }
         if (words != null) {
             ranks.resize(words.capacity());
@@ -334,19 +340,21 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             int size,
             IntConsumer onFailure)
             throws Exception {
-        boxRanks();
         IntFunction<@Nullable Object> pruned = values.of(analysis.rankColumns()).byPosition();
-        ranks.fetch(groups, size, 1);
+        fields = null;
+        if (rivals == null || !rivals.load(pruned, positions, groups, size)) {
+            boxRanks();
+            ranks.fetch(groups, size, 1);
+        }
         int count = 0;
         for (int row = 0; row < size; row++) {
             try {
                 int position = positions[row];
-                Object value = pruned.apply(position);
                 winners[count] = position;
                 targets[count] = id(groups[row]);
-                boolean wins = extreme == null
-                        ? wins(groups[row], value)
-                        : wins(groups[row], value == null ? null : ((Pair<?, ?>) value).key(), whole, position);
+                boolean wins = rivals != null
+                        ? rivals.wins(selection, groups[row], position)
+                        : winsAt(groups[row], pruned, whole, position);
                 count += wins ? 1 : 0;
             } catch (Exception e) {
                 onFailure.accept(row);
@@ -354,6 +362,14 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
             }
         }
         return count;
+    }
+
+    private boolean winsAt(int group, IntFunction<@Nullable Object> pruned, IntFunction<Object> whole, int position)
+            throws Exception {
+        Object value = pruned.apply(position);
+        return extreme == null
+                ? wins(group, value)
+                : wins(group, value == null ? null : ((Pair<?, ?>) value).key(), whole, position);
     }
 
     /** Initializes the state of a batch's new groups that are still empty. */
@@ -428,10 +444,10 @@ final class GroupedSelection extends GroupedAccumulator<Object, Object> {
         empty = Arrays.copyOf(empty, groups);
         if (fields != null) {
             fields.resize(groups);
-        } else if (words == null) {
-            ranks.resize(groups);
-        } else {
+        } else if (words != null) {
             words.resize(groups, arrays);
+        } else if (rivals == null) {
+            ranks.resize(groups);
         }
         stored.resize(groups, arrays);
     }

@@ -13,6 +13,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.memory.SpareArrays;
+import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
@@ -105,6 +106,40 @@ final class GroupedSelectionTest {
                 }
             }
         });
+    }
+
+    private record Contact(long id, String email, long version) {}
+
+    @Test
+    void groupsOfFewRowsKeepNoRanks() throws Exception {
+        Combiner<Object, Object> better = Combiners.untyped(
+                Combiners.reducing((Contact a, Contact b) -> (a.email() == null) != (b.email() == null)
+                        ? (a.email() == null ? b : a)
+                        : a.version() < b.version() ? b : a));
+        Random random = new Random(1);
+        for (int keys : new int[] {40_000, 9_000}) {
+            List<Pair<Object, Object>> rows = IntStream.range(0, 30_000)
+                    .mapToObj(row -> new Pair<Object, Object>(
+                            random.nextInt(keys),
+                            new Contact(row, random.nextBoolean() ? null : "é" + row, random.nextInt(3))))
+                    .toList();
+            try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+                assertThat(byKey(scene.merge(better, rows))).isEqualTo(expected(better, rows));
+            }
+        }
+
+        GroupedSelection states = new GroupedSelection(
+                new SelectionInput(Selection.of((ObjectCombiner<?, ?>) better).orElseThrow()), codecs);
+        states.resize(2, SpareArrays.NONE);
+        BatchBuilder batch = BatchBuilder.ofValues(codecs);
+        List.of(new Contact(0, null, 1), new Contact(1, "a", 1)).forEach(batch::add);
+        states.mergeAll(new int[] {~0, ~1}, batch.build());
+        long withoutRanks = states.groupBytes();
+        states.mergeAll(new int[] {1, 0}, batch.build());
+        assertThat(states.groupBytes()).isEqualTo(withoutRanks);
+        states.mergeAll(new int[] {1, 0}, batch.build());
+        assertThat(states.groupBytes()).isGreaterThan(withoutRanks);
+        assertThat(states.get(0)).isEqualTo(new Contact(1, "a", 1));
     }
 
     private record Sale(
