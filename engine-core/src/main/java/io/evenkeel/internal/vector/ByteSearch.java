@@ -28,6 +28,29 @@ public final class ByteSearch {
         return -1;
     }
 
+    /** Works like {@link #find}, but skips a number of occurrences. */
+    public static int findAfter(int skipped, byte value, byte[] bytes, int from, int end) {
+        long values = value * ONES;
+        int left = skipped;
+        int at = from;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            long found = Words.zeros(Words.get(bytes, at) ^ values);
+            if (Long.bitCount(found) > left) {
+                for (; left > 0; left--) {
+                    found &= found - 1;
+                }
+                return at + (Long.numberOfTrailingZeros(found) >>> 3);
+            }
+            left -= Long.bitCount(found);
+        }
+        for (; at < end; at++) {
+            if (bytes[at] == value && left-- == 0) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
     /** Returns the number of occurrences of a non-negative byte in {@code [from, end)}. */
     public static int count(byte value, byte[] bytes, int from, int end) {
         long values = value * ONES;

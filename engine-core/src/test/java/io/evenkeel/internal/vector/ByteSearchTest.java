@@ -4,10 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.testing.Seeds;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Counting a word at a time gives the same result as counting single bytes. */
+/** Searching a word at a time gives the same results as comparing single bytes. */
 class ByteSearchTest {
+
+    @Test
+    void eachOccurrenceIsFound() {
+        Seeds.each("ByteSearchTest", 100, seed -> {
+            Random random = new Random(seed);
+            byte[] bytes = new byte[random.nextInt(40)];
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (byte) (random.nextBoolean() ? ' ' + random.nextInt(2) : random.nextInt(256));
+            }
+            int from = random.nextInt(bytes.length + 1);
+            int end = random.nextInt(from, bytes.length + 1);
+            int[] expected =
+                    IntStream.range(from, end).filter(i -> bytes[i] == ' ').toArray();
+            for (int skipped = 0; skipped <= expected.length; skipped++) {
+                assertThat(ByteSearch.findAfter(skipped, (byte) ' ', bytes, from, end))
+                        .isEqualTo(skipped < expected.length ? expected[skipped] : -1);
+            }
+        });
+    }
 
     @Test
     void bytesAreCounted() {

@@ -191,11 +191,8 @@ final class StringKernels {
 
     /** Returns an element of {@link String#split}. It works on any UTF-8, and declines if there is no such element. */
     private static long part(byte[] bytes, int start, int end, int separator, int index, int limit) {
-        int from = start;
-        for (int skipped = 0; skipped < index && from <= end; skipped++) {
-            from = find(bytes, from, end, separator) + 1;
-        }
-        if (index < 0 || from > end || (limit > 0 && index >= limit)) {
+        int from = index > 0 ? ByteSearch.findAfter(index - 1, (byte) separator, bytes, start, end) + 1 : start;
+        if (index < 0 || (index > 0 && from == 0) || (limit > 0 && index >= limit)) {
             return DECLINED;
         }
         int content = from;
