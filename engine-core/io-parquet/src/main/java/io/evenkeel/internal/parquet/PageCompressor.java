@@ -16,12 +16,13 @@ import org.xerial.snappy.Snappy;
 final class PageCompressor {
     private static final int ZSTD_LEVEL = 3;
 
+    /** A row group outlives the young generation, so later ones reuse its memory, also in other files. */
+    private static final SpareArrays SPARE_PAGES = new SpareArrays();
+
     private final CompressionCodecName codec;
     private final ByteWriter page = new ByteWriter(0);
     private byte[] compressed = {};
-
-    /** A row group outlives the young generation, so the next one reuses its memory. */
-    private final BorrowedPages results = new BorrowedPages(new SpareArrays());
+    private final BorrowedPages results = new BorrowedPages(SPARE_PAGES);
 
     PageCompressor(CompressionCodecName codec) {
         this.codec = codec;
