@@ -31,9 +31,9 @@ final class PartitionKeys {
 
     private PartitionKeys() {}
 
-    /** Returns the function that selects the partition columns of a record or a row; empty if the key has to be the directory. */
+    /** Returns the function that selects the partition columns of a record, a bean or a row; empty if the key has to be the directory. */
     static Optional<SerializableFunction<?, ?>> of(RowClass type, List<String> columns) {
-        if (type.schema().isEmpty() && !RecordShape.isPlain(type.type())) {
+        if (type.schema().isEmpty() && !RecordShape.isPlain(type.type()) && !RecordShape.isPlainBean(type.type())) {
             return Optional.empty();
         }
         List<String> names = type.properties().stream().map(Property::column).toList();
@@ -46,8 +46,9 @@ final class PartitionKeys {
                     || !property.hasPlainGetter()) {
                 return Optional.empty();
             }
-            SerializableFunction<Object, ?> value =
-                    type.schema().isPresent() ? columnOf(column) : new ComponentAt(index);
+            SerializableFunction<Object, ?> value = type.schema().isPresent()
+                    ? columnOf(column)
+                    : new ComponentAt(type.type(), RecordShape.of(type.type()).indexOf(property.fieldName()), column);
             key = key == null ? value : new Projections.ToPair<>(key, value);
         }
         return Optional.ofNullable(key);

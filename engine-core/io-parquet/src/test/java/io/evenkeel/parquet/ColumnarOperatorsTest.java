@@ -12,7 +12,9 @@ import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.Frame;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
@@ -156,6 +158,97 @@ final class ColumnarOperatorsTest {
         assertSameRows(
                 inColumns(window(visits.filter(visit -> visit.user() > 0), Visit::page), Result.class),
                 windowResults(true).stream().filter(row -> row.id() % 5 >= 2).toList());
+    }
+
+    @Test
+    void movingAveragesOfIntegersAndOfOtherNumbers() throws Exception {
+        record Mean(long id, Double mean) {}
+        List<SerializableFunction<Visit, Number>> fields = List.of(
+                Visit::score,
+                visit -> 5 - visit.id(),
+                visit -> visit.id() < 9_000 ? visit.id() : visit.id() / 4.0,
+                visit -> visit.id() % 500 == 3 ? Double.NaN : 0.0,
+                visit -> (double) (visit.id() << 36));
+        for (SerializableFunction<Visit, Number> field : fields) {
+            List<Mean> expected = new ArrayList<>();
+            for (List<Visit> group : groups(Comparator.comparing(Visit::id))) {
+                for (int i = 0; group.get(0).user() > 0 && i < group.size(); i++) {
+                    double sum = 0;
+                    int count = 0;
+                    for (Visit earlier : group.subList(Math.max(0, i - 2), i)) {
+                        Number number = field.apply(earlier);
+                        sum += number == null ? 0 : number.doubleValue();
+                        count += number == null ? 0 : 1;
+                    }
+                    expected.add(new Mean(group.get(i).id(), count == 0 ? null : sum / count));
+                }
+            }
+            Dataset<Mean> means = visits.filter(visit -> visit.user() > 0)
+                    .window(Visit::user, Ordering.ascending(Visit::id))
+                    .select(
+                            WindowFunctions.over(FieldAggregators.average(field), Frame.rowsBetween(-2, -1)),
+                            (visit, mean) -> new Mean(visit.id(), mean));
+            assertSameRows(inColumns(means, Mean.class), expected);
+        }
+    }
+
+    /** Its properties are in another order than its fields. */
+    public static class Bean {
+        private String page;
+        private long id;
+
+        public long getId() {
+            return id;
+        }
+
+        public void setId(long id) {
+            this.id = id;
+        }
+
+        public String getPage() {
+            return page;
+        }
+
+        public void setPage(String page) {
+            this.page = page;
+        }
+    }
+
+    public static final class PagelessBean extends Bean {
+        @Override
+        public String getPage() {
+            return "é1";
+        }
+    }
+
+    @Test
+    void beansAreShuffledToTheirDirectoriesInColumns() {
+        String output = directory.resolve("beans").toString();
+        Dataset<Bean> beans = ParquetFiles.read(
+                        session, directory.resolve("visits").toString())
+                .records(Bean.class);
+        Dataset<Bean> mixed = beans.map(bean -> {
+            Bean copy = bean.getId() % 2 == 0 ? new PagelessBean() : new Bean();
+            copy.setId(bean.getId());
+            copy.setPage(bean.getPage());
+            return copy;
+        });
+        for (boolean isMixed : new boolean[] {false, true}) {
+            ROW_WISE.reset();
+            ParquetFiles.write(isMixed ? mixed : beans, output)
+                    .overwrite(true)
+                    .partitionBy("page")
+                    .saveRecords(Bean.class);
+            assertThat(isMixed || ROW_WISE.sum() < ROWS / 5).isTrue();
+            assertSameRows(
+                    ParquetFiles.read(session, output)
+                            .records(Bean.class)
+                            .map(bean -> Pair.of(bean.getId(), bean.getPage()))
+                            .collect(),
+                    ALL.stream()
+                            .map(visit -> Pair.of(visit.id(), isMixed && visit.id() % 2 == 0 ? "é1" : visit.page()))
+                            .toList());
+        }
     }
 
     @Test

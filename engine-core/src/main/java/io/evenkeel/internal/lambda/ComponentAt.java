@@ -4,15 +4,31 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
 
-/** Returns a component of a record. If the record is stored in columns, it just selects some. Immutable. */
-public record ComponentAt(int index) implements SerializableFunction<Object, Object> {
+/**
+ * Returns a component of a record or a field of a bean. If the row is stored in columns, it just selects some. Immutable.
+ *
+ * @param index the position in the {@link RecordShape} of the class
+ * @param column the name by which it is found in rows of other classes, such as a subclass with its own getter
+ */
+public record ComponentAt(Class<?> type, int index, String column) implements SerializableFunction<Object, Object> {
+
     @Override
     @SuppressWarnings("NullAway") // components may be null
     public Object apply(Object row) {
-        if (!(row instanceof Record)) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "a row must be a record, not " + row);
+        if (row != null && row.getClass() == type) {
+            return RecordShape.componentOf(row, index);
+        } else if (row != null && RowClass.isRowClass(row.getClass())) {
+            for (Property property : RowClass.of(row.getClass()).properties()) {
+                if (property.column().equals(column)) {
+                    return property.get(row);
+                }
+            }
         }
-        return RecordShape.of(row.getClass()).components().get(index).valueOf(row);
+        throw new EngineException(
+                ErrorCode.INVALID_ARGUMENT,
+                row == null ? "a row must be a record, not null" : "a row has no column '" + column + "': " + row);
     }
 }

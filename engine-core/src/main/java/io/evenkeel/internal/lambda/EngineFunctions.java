@@ -63,7 +63,9 @@ final class EngineFunctions {
             Input part = input.part(PartsRead.element(element.place()), Object.class);
             return findings.shapeOf(part) == null ? Optional.empty() : Optional.of(findings.typed(part));
         }
-        if (function instanceof ComponentAt component && input.type().isRecord()) {
+        if (function instanceof ComponentAt component
+                && component.type() == input.type()
+                && (input.type().isRecord() || findings.isBean(input))) {
             Class<?> type = RecordShape.of(input.type())
                     .components()
                     .get(component.index())

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.project.FieldEvaluator;
 import io.evenkeel.internal.lambda.SameValue;
@@ -22,11 +23,16 @@ final class PrefixSums {
         COUNT,
         PRIMITIVE_LONGS,
         LONGS,
-        DECIMALS
+        DECIMALS,
+        /** Doubles that are integers, as in the average of an integer field. */
+        WHOLE_DOUBLES
     }
 
     /** No sum of a batch overflows if its terms have at most this many bits. */
     private static final int TERM_BITS = Long.SIZE - 2 - Integer.numberOfTrailingZeros(Batch.MAX_ROWS);
+
+    /** Nor is a sum of doubles rounded, in any order, if they are integers up to this size. */
+    private static final long MAX_WHOLE_DOUBLE = (1L << 53) / Batch.MAX_ROWS;
 
     private final Kind kind;
     private final FieldEvaluator input;
@@ -60,11 +66,13 @@ final class PrefixSums {
             };
         } else if (combiner instanceof NumberCombiner numbers && numbers.kind() == NumberCombiner.Kind.LONG_SUM) {
             return Kind.LONGS;
+        } else if (combiner.equals(MomentsCombiner.NULLABLE_AVERAGE)) {
+            return Kind.WHOLE_DOUBLES;
         }
         return combiner instanceof DecimalCombiner ? Kind.DECIMALS : null;
     }
 
-    /** Computes the totals of a batch. Returns false if the combiner must add its values: they are large, or differ in scale. */
+    /** Computes the totals of a batch. Returns false if the combiner must add its values: they are large, differ in scale or are doubles with a fraction. */
     boolean load(Batch rows) {
         if (kind == Kind.COUNT) {
             return true;
@@ -76,6 +84,10 @@ final class PrefixSums {
         Batch values = terms.present();
         RowType type = values.rowType();
         long[] isPresent = terms.hasNull() ? terms.column(0).words(terms.size()) : null;
+        if (kind == Kind.WHOLE_DOUBLES) {
+            return type.type() == double.class
+                    && addDoubles(values.column(0).words(values.size()), isPresent, values.size());
+        }
         boolean areWords = kind == Kind.DECIMALS
                 ? type.kind() == RowType.Kind.LOGICAL && type.type() == BigDecimal.class && findScale(values, isPresent)
                 : type.type() == long.class;
@@ -99,6 +111,18 @@ final class PrefixSums {
         return true;
     }
 
+    private boolean addDoubles(long[] words, long @Nullable [] isPresent, int count) {
+        long[] integers = new long[count];
+        for (int row = 0; row < count; row++) {
+            double term = isPresent == null || isPresent[row] != 0 ? Double.longBitsToDouble(words[row]) : 0;
+            if (term != Math.rint(term) || Math.abs(term) > MAX_WHOLE_DOUBLE) {
+                return false;
+            }
+            integers[row] = (long) term;
+        }
+        return add(integers, isPresent, count);
+    }
+
     private boolean add(long[] words, long @Nullable [] isPresent, int count) {
         long bits = 0;
         for (int row = 0; row < count; row++) {
@@ -120,6 +144,7 @@ final class PrefixSums {
             case PRIMITIVE_LONGS -> sum;
             case LONGS -> new Object[] {count, sum >> (Long.SIZE - 1), sum};
             case DECIMALS -> new Object[] {count, sum, count == 0 ? 0 : scale};
+            case WHOLE_DOUBLES -> new double[] {(double) sum, (double) count};
         };
     }
 }
