@@ -16,7 +16,8 @@ public final class ArchivedClasses {
     private static final String SUFFIX = ".class";
 
     private static final Pattern JARS = Pattern.compile(
-            ".*/(evenkeel-(engine-core|scheduler|shuffle|skew-handlers|io-parquet)-|asm-|jackson-core-3)[^/]*!/" + MANIFEST);
+            ".*/(evenkeel-(engine-core|scheduler|shuffle|skew-handlers|io-parquet)-|asm-|jackson-core-3)[^/]*!/"
+                    + MANIFEST);
 
     private ArchivedClasses() {}
 

@@ -11,9 +11,9 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicInterpreter;
 
 /**
- * Loads ASM on a second thread while a session starts. Its class files are so old that the JVM verifies them even in a class data archive, which
- * would otherwise delay the first job by about 60 ms. The thread initializes no class of the
- * engine, and so cannot deadlock with the caller.
+ * Loads ASM on a second thread while a session starts. Its class files are so old that the JVM verifies them even in a
+ * class data archive, which would otherwise delay the first job. The thread initializes no class of the engine, and so
+ * cannot deadlock with the caller.
  */
 public final class AsmPreloader {
 

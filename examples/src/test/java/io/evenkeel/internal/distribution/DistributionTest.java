@@ -132,7 +132,8 @@ final class DistributionTest {
         Outcome later =
                 distribution.run("submit", "--driver-java-options", "-Xlog:class+load:file=" + log, "probe", "show");
         assertThat(later.exitCode()).isZero();
-        assertThat(Files.readString(log)).contains("Launcher source: shared objects file", "picocli.CommandLine source: shared objects file");
+        assertThat(Files.readString(log))
+                .contains("Launcher source: shared objects file", "picocli.CommandLine source: shared objects file");
     }
 
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
@@ -144,7 +145,10 @@ final class DistributionTest {
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"))
                 .with("JAVA_HOME", recordingJdk("java.home", commands));
 
-        assertThat(distribution.run("example", "--master", "local-cluster[1,1,256]", "probe", "show").exitCode()).isZero();
+        assertThat(distribution
+                        .run("example", "--master", "local-cluster[1,1,256]", "probe", "show")
+                        .exitCode())
+                .isZero();
 
         List<String> lines = Files.readAllLines(commands);
         assertThat(lines).hasSize(4);

@@ -1,7 +1,6 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.examples.ArchivedClasses;
-import java.util.function.Function;
 import io.evenkeel.examples.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.jar.Attributes;
 import java.util.jar.JarInputStream;
 import java.util.jar.Manifest;

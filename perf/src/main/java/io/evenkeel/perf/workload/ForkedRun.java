@@ -1,12 +1,12 @@
 package io.evenkeel.perf.workload;
 
-import java.lang.management.ManagementFactory;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.internal.storage.FileTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

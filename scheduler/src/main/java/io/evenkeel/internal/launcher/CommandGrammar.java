@@ -67,8 +67,8 @@ final class CommandGrammar {
     }
 
     /**
-     * Loads picocli, whose old class files the JVM verifies even in a class data archive. It initializes no other class of the engine,
-     * so another thread may run it.
+     * Loads picocli, whose old class files the JVM verifies even in a class data archive. It initializes no other class
+     * of the engine, so another thread may run it.
      */
     static void preload() {
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);

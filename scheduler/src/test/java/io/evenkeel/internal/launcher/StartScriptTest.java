@@ -1,7 +1,5 @@
 package io.evenkeel.internal.launcher;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.error.EngineException;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -320,8 +320,8 @@ final class StartScriptTest {
     @EnabledOnOs(OS.LINUX)
     void threadPrioritiesNeedRootAndDoNotUndoNice() throws Exception {
         String policy = "-XX:ThreadPriorityPolicy=1";
-        boolean isRoot = Files.getAttribute(Path.of("/proc/sys"), "unix:uid")
-                .equals(Files.getAttribute(directory, "unix:uid"));
+        boolean isRoot =
+                Files.getAttribute(Path.of("/proc/sys"), "unix:uid").equals(Files.getAttribute(directory, "unix:uid"));
         boolean isNice = !read(new ProcessBuilder("nice").start()).equals(List.of("0"));
         assertThat(script(List.of("submit", "a")).jvmOptions().contains(policy)).isEqualTo(isRoot && !isNice);
         assertThat(read(start(List.of("nice", scriptPath().toString()), List.of("submit", "a"), Map.of())))
