@@ -17,6 +17,9 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
 
     private static final ByteSize RESERVED = ByteSize.ofMib(300);
     private static final ByteSize SMALLEST_HEAP = ByteSize.ofMib(64);
+
+    /** The size that a JVM reports for that heap may exclude a survivor space. */
+    private static final ByteSize SMALLEST_USABLE_HEAP = ByteSize.ofMib(56);
     private static final double STORAGE_SAFETY = 0.9;
     private static final double SHUFFLE_SAFETY = 0.8;
     private static final double UNROLL_SHARE = 0.2;
@@ -35,7 +38,7 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
      * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if the heap is too small to work with
      */
     public static MemoryLayout of(ByteSize heap, MemorySettings settings) {
-        if (heap.compareTo(SMALLEST_HEAP) < 0) {
+        if (heap.compareTo(SMALLEST_USABLE_HEAP) < 0) {
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
                     "a heap of " + heap + " is too small, at least " + SMALLEST_HEAP

@@ -57,7 +57,8 @@ final class MemoryLayoutTest {
 
     @Test
     void refusesAHeapThatIsTooSmallAndSaysWhatToSet() {
-        assertThatThrownBy(() -> layout(new ByteSize(64 * MIB - 1)))
+        assertThat(layout(new ByteSize(56 * MIB)).execution().bytes()).isPositive();
+        assertThatThrownBy(() -> layout(new ByteSize(56 * MIB - 1)))
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_CONFIGURATION))
                 .hasMessageContaining("--driver-memory")
