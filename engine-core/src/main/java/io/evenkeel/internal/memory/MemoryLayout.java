@@ -20,6 +20,7 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
 
     /** The size that a JVM reports for that heap may exclude a survivor space. */
     private static final ByteSize SMALLEST_USABLE_HEAP = ByteSize.ofMib(56);
+
     private static final double STORAGE_SAFETY = 0.9;
     private static final double SHUFFLE_SAFETY = 0.8;
     private static final double UNROLL_SHARE = 0.2;

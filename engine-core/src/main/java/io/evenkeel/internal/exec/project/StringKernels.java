@@ -53,7 +53,7 @@ final class StringKernels {
                         };
             case "String.lastIndexOf(String,int)", "String.lastIndexOf(String,String)" ->
                 separator < 0
-                        ? null
+                        ? lastIndexOf(call.operands().get(1))
                         : (bytes, start, end, first, second) -> (long) findLast(bytes, start, end, separator) - start;
 
             case "String.toLowerCase(String)",
@@ -128,6 +128,21 @@ final class StringKernels {
                 at = find(bytes, at + 1, end, wanted[0]);
             }
             return at == end ? -1 : at - start;
+        };
+    }
+
+    /** Works like {@link #indexOf} for the last occurrence. */
+    private static @Nullable Kernel lastIndexOf(Value value) {
+        byte[] wanted = asciiBytes(value);
+        if (wanted.length == 0) {
+            return null;
+        }
+        return (bytes, start, end, first, second) -> {
+            int at = findLast(bytes, start, Math.max(start, end - wanted.length + 1), wanted[0]);
+            while (at >= start && !Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
+                at = findLast(bytes, start, at, wanted[0]);
+            }
+            return (long) at - start;
         };
     }
 

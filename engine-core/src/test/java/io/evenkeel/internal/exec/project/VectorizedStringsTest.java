@@ -45,6 +45,7 @@ final class VectorizedStringsTest {
                 text -> text.substring(1, text.indexOf('/')),
                 text -> text.indexOf("/", text.length() % 7 - 2),
                 text -> text.lastIndexOf('/'),
+                text -> text.lastIndexOf("//") + 100 * text.lastIndexOf("/123456789"),
                 text -> text.indexOf("/|", text.length() % 5 - 1),
                 text -> text.replace("[", "").replace("", "_"),
                 text -> text.replaceAll("[/ ]*", "-"),
