@@ -177,7 +177,10 @@ class SchemaRoundTripTest {
         ParquetFiles.write(none.distinct().sortBy(row -> row.getDouble("amount")), path("none"))
                 .saveRecords();
         assertThat(ParquetFiles.read(session, path("none")).schema()).isEqualTo(schema);
-        assertThatThrownBy(() -> none.map(row -> row.drop("amount")).schema()).hasMessageContaining("toRows(schema)");
+        assertThat(none.map(row -> row.rename("amount", "sum")).schema().names())
+                .containsExactly("sum");
+        assertThatThrownBy(() -> none.map(row -> row.drop(row.toString())).schema())
+                .hasMessageContaining("toRows(schema)");
     }
 
     record City(String name, int people) {}
