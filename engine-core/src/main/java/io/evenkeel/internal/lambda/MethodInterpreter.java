@@ -273,14 +273,21 @@ final class MethodInterpreter extends Interpreter<Value> {
             findings.unknown("loads a dynamic constant", List.of(), void.class);
             return computed(Type.getType(dynamic.getDescriptor()));
         }
-        if (constant instanceof Type literal
-                && (literal.getDescriptor().startsWith("Ljava/") || literal.equals(Type.getType(Row.class)))) {
+        if (constant instanceof Type literal && mayNameColumnClass(literal)) {
             return new Value.Captured(ClassFiles.load(literal, owner));
         } else if (constant instanceof Type || constant instanceof Handle) {
             return Computed.UNKNOWN;
         }
         Class<?> type = Primitives.unbox(constant.getClass());
         return findings.path == null && type != String.class ? new Computed(type) : findings.captured(constant, type);
+    }
+
+    /** Returns whether a class literal may be the class that {@link Row#get(String, Class)} converts a single value to. */
+    private boolean mayNameColumnClass(Type literal) {
+        return literal.getDescriptor().startsWith("Ljava/")
+                || literal.equals(Type.getType(Row.class))
+                || (literal.getSort() == Type.OBJECT
+                        && ClassFiles.load(literal, owner).isEnum());
     }
 
     @Override

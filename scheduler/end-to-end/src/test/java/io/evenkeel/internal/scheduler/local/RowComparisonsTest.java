@@ -479,4 +479,26 @@ class RowComparisonsTest extends SchemaRowsFixture {
                         .count())
                 .isEqualTo(1);
     }
+
+    private enum Letter {
+        A,
+        B
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void aJoinOfAStringColumnWithItsEnumIsRejected() throws IOException {
+        Dataset<Row> rows = session.csv(file("s\nA\nB\n")).records();
+
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.get("s"), row -> row.get("s", Letter.class))
+                        .count())
+                .hasMessageContaining("the left key is a String and the right key a Letter");
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.get("s", Letter.class), row -> row.get("s"))
+                        .count())
+                .hasMessageContaining("the left key is a Letter and the right key a String");
+        assertThat(rows.semiJoin(rows, row -> row.get("s", Letter.class), row -> row.get("s", Letter.class))
+                        .map(row -> row.get("s", Letter.class))
+                        .collect())
+                .containsExactlyInAnyOrder(Letter.A, Letter.B);
+    }
 }
