@@ -56,7 +56,7 @@ final class RowConversions {
         if (SchemaLineage.of(rows.node).isPresent()) {
             return new Dataset<>(rows.session, rows.node);
         }
-        Dataset<?> stable = readTwice(rows, site);
+        Dataset<?> stable = SchemaLineage.ofAnalyzedRows(rows.node).isPresent() ? rows : readTwice(rows, site);
         TableLayout layout = layout(stable, site);
         return mapped(stable, site, new ToRow(layout.schema(SINGLE_COLUMN), layout));
     }

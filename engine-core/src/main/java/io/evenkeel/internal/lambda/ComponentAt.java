@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
+import java.util.Optional;
 
 /**
  * Returns a component of a record or a field of a bean. If the row is stored in columns, it just selects some. Immutable.
@@ -21,10 +22,9 @@ public record ComponentAt(Class<?> type, int index, String column) implements Se
         if (row != null && row.getClass() == type) {
             return RecordShape.componentOf(row, index);
         } else if (row != null && RowClass.isRowClass(row.getClass())) {
-            for (Property property : RowClass.of(row.getClass()).properties()) {
-                if (property.column().equals(column)) {
-                    return property.get(row);
-                }
+            Optional<Property> property = RowClass.of(row.getClass()).property(column);
+            if (property.isPresent()) {
+                return property.get().get(row);
             }
         }
         throw new EngineException(

@@ -122,6 +122,16 @@ public final class RowClass implements Serializable {
         return properties;
     }
 
+    /** Returns the property of the column with exactly this name. */
+    public Optional<Property> property(String column) {
+        for (Property property : properties) {
+            if (property.column().equals(column)) {
+                return Optional.of(property);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns whether it is a record whose components hold the stored values, so that readers may fill columns with these. */
     public boolean isPlainRecord() {
         return type.isRecord() && !hasConversions;

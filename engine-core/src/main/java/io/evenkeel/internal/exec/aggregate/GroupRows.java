@@ -95,9 +95,7 @@ final class GroupRows {
     Batch pick(int[] ids, int count) {
         int[] wanted = new int[count];
         Arrays.setAll(wanted, i -> positions[ids[i]]);
-        Batch batch = new Batch(Objects.requireNonNull(type));
-        Objects.requireNonNull(rows).take(wanted, count, batch);
-        return batch;
+        return take(wanted, new Batch(Objects.requireNonNull(type)));
     }
 
     int rowsAtATime() {
@@ -117,9 +115,11 @@ final class GroupRows {
     }
 
     private Batch read(int first, int count, Batch batch) {
-        int taken = Math.min(count, Objects.requireNonNull(rows).rowsAtATime());
+        return take(Arrays.copyOfRange(positions, first, first + Math.min(count, rowsAtATime())), batch);
+    }
 
-        rows.take(Arrays.copyOfRange(positions, first, first + taken), taken, batch);
+    private Batch take(int[] wanted, Batch batch) {
+        Objects.requireNonNull(rows).take(wanted, wanted.length, batch);
         return batch;
     }
 

@@ -169,17 +169,14 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
     }
 
     private List<Property> find(Class<?> type) {
-        List<String> names = RecordColumns.of(type).names();
         return columns.stream()
-                .map(column -> {
-                    if (!names.contains(column)) {
-                        throw new EngineException(
+                .map(column -> RowClass.of(type)
+                        .property(column)
+                        .orElseThrow(() -> new EngineException(
                                 ErrorCode.INVALID_ARGUMENT,
                                 type.getName() + " has no column '" + column + "'; its columns are "
-                                        + RecordColumns.shown(names));
-                    }
-                    return RowClass.of(type).properties().get(names.indexOf(column));
-                })
+                                        + RecordColumns.shown(
+                                                RecordColumns.of(type).names()))))
                 .toList();
     }
 
