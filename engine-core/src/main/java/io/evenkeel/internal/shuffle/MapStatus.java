@@ -19,6 +19,7 @@ import java.util.List;
  * @param indexChecksum checksum of the index, to detect a swapped file
  * @param layouts how its records are encoded: each layout that a record was written in
  * @param sizes bytes per reducer, in compressed form
+ * @param subpartitionSizes bytes per row of the index, which has the same number of rows for each reducer
  */
 public record MapStatus(
         ShuffleId shuffle,
@@ -28,11 +29,35 @@ public record MapStatus(
         String indexFile,
         int indexChecksum,
         List<RecordLayout> layouts,
-        ReducerSizes sizes)
+        ReducerSizes sizes,
+        ReducerSizes subpartitionSizes)
         implements Serializable {
 
     /** Copies the layouts. */
     public MapStatus {
         layouts = List.copyOf(layouts);
+    }
+
+    /** Describes an output without subpartitions. */
+    public MapStatus(
+            ShuffleId shuffle,
+            MapIndex map,
+            TaskAttemptId attempt,
+            ExecutorId executor,
+            String indexFile,
+            int indexChecksum,
+            List<RecordLayout> layouts,
+            ReducerSizes sizes) {
+        this(shuffle, map, attempt, executor, indexFile, indexChecksum, layouts, sizes, sizes);
+    }
+
+    /** Returns the number of subpartitions of each reducer. */
+    public int subpartitions() {
+        return subpartitionSizes.reducers() / sizes.reducers();
+    }
+
+    /** Returns the output as its files show it, where each subpartition is a reducer. */
+    public MapStatus asStored() {
+        return new MapStatus(shuffle, map, attempt, executor, indexFile, indexChecksum, layouts, subpartitionSizes);
     }
 }

@@ -35,6 +35,9 @@ final class ReduceStepOpener {
     private ReduceInputs inputs(Step step, TaskInput input, @Nullable ReadAhead readAhead) {
         ReduceInputs inputs =
                 new ReduceInputs(task, services.columnRules(), services.chunks(), spills, services.combineBytes());
+        if (step instanceof Step.ReduceStep reduce && reduce.hasSubpartitions()) {
+            inputs.orderGroupsByPartitionHash();
+        }
         List<ShuffleId> shuffles = input.shuffles(step);
         for (int number = 0; number < shuffles.size(); number++) {
             inputs.add(task.inputs(shuffles.get(number)), shuffles.get(number), input.share(number), readAhead);

@@ -48,16 +48,38 @@ final class ShuffleTask {
 
     private ShuffleTask() {}
 
-    /** The committed output, and its most frequent keys. */
+    /** The committed output, in which each subpartition is a reducer, and its most frequent keys. */
     record Written(MapOutput output, KeySketch keys, Map<Long, String> names) {
 
-        MapStatistics statistics(long routingChecksum) {
-            return new MapStatistics(output.reducerBytes(), output.reducerRecords(), keys, names, routingChecksum);
+        MapStatistics statistics(int reducers, long routingChecksum) {
+            return new MapStatistics(
+                    bytesByReducer(reducers),
+                    byReducer(output.reducerRecords(), reducers),
+                    keys,
+                    names,
+                    routingChecksum);
+        }
+
+        long[] bytesByReducer(int reducers) {
+            return byReducer(output.reducerBytes(), reducers);
+        }
+
+        /** Adds up the numbers of each reducer's subpartitions. */
+        private static long[] byReducer(long[] bySubpartition, int reducers) {
+            if (bySubpartition.length == reducers) {
+                return bySubpartition;
+            }
+            long[] sums = new long[reducers];
+            for (int i = 0; i < bySubpartition.length; i++) {
+                sums[i / (bySubpartition.length / reducers)] += bySubpartition[i];
+            }
+            return sums;
         }
     }
 
     private static ShuffleWriter writer(
-            ShuffleSpec spec, TaskContext context, ExecutorServices services, SpillContext spills) throws IOException {
+            ShuffleSpec spec, int subpartitions, TaskContext context, ExecutorServices services, SpillContext spills)
+            throws IOException {
         ShuffleWriteContext means = new ShuffleWriteContext(
                 context.attempt(),
                 services.directories(),
@@ -70,7 +92,10 @@ final class ShuffleTask {
         return services.writers()
                 .choose(spec)
                 .factory()
-                .open(spec, new MapIndex(context.partition().value()), means);
+                .open(
+                        new ShuffleSpec(spec.shuffle(), spec.reducers() * subpartitions),
+                        new MapIndex(context.partition().value()),
+                        means);
     }
 
     private static MapOutput commit(ShuffleWriter writer, TaskContext context) throws IOException {
@@ -84,7 +109,7 @@ final class ShuffleTask {
     /** Runs one task of a round. */
     static Written write(ReduceInputs inputs, StageOutput.ToLanes output, Redirect task, ExecutorServices services)
             throws Exception {
-        ShuffleWriter writer = writer(output.spec(), inputs.context(), services, inputs.spills());
+        ShuffleWriter writer = writer(output.spec(), 1, inputs.context(), services, inputs.spills());
         try {
             try (LaneWriter lanes = new LaneWriter(
                     writer,
@@ -112,11 +137,11 @@ final class ShuffleTask {
             ExecutorServices services,
             SpillContext spills)
             throws Exception {
-        ShuffleWriter writer = writer(output.spec(), context, services, spills);
+        ShuffleWriter writer = writer(output.spec(), output.rule().subpartitions(), context, services, spills);
         boolean isKeyless = output.rule() instanceof PartitionRule.ByOrdinal;
         KeyChecksum checksum = checksum(output);
-        boolean maySkip =
-                output.spec().reducers() >= MIN_REDUCERS_TO_SKIP && !(output.rule() instanceof PartitionRule.InPlace);
+        boolean maySkip = output.spec().reducers() * output.rule().subpartitions() >= MIN_REDUCERS_TO_SKIP
+                && !(output.rule() instanceof PartitionRule.InPlace);
         KeyTracker keys = isKeyless ? KeyTracker.none() : tracker(output, checksum, maySkip, services);
         int start = output.rule() instanceof PartitionRule.InPlace
                 ? planned

@@ -241,11 +241,16 @@ public sealed interface Step extends Serializable {
         }
     }
 
-    /** Reads shuffles. */
+    /**
+     * Reads shuffles.
+     *
+     * @param hasSubpartitions whether one of them is written in subpartitions
+     */
     record ReduceStep(
             List<ShuffleId> shuffles,
             ReduceOperator operator,
-            @Nullable NodeId node) implements Step {
+            @Nullable NodeId node,
+            boolean hasSubpartitions) implements Step {
 
         /** Copies the shuffles. */
         public ReduceStep {

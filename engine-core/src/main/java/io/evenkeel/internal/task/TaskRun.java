@@ -195,15 +195,17 @@ public final class TaskRun implements TaskContext, MemoryAccounts, RoutingChecks
             TaskMeter meter) {
         counters.notePeakExecutionBytes(memory.peakBytes());
         return new TaskOutcome.Mapped(
-                status(shuffle, written.output()),
-                written.statistics(shuffle.reducers() > 1 ? routingChecksum : 0),
+                status(shuffle, written),
+                written.statistics(shuffle.reducers(), shuffle.reducers() > 1 ? routingChecksum : 0),
                 added(opened.accumulators()),
                 metrics(meter),
                 lastRow.counts(),
                 splitter().report());
     }
 
-    private MapStatus status(ShuffleSpec shuffle, MapOutput output) {
+    private MapStatus status(ShuffleSpec shuffle, ShuffleTask.Written written) {
+        MapOutput output = written.output();
+        ReducerSizes stored = ReducerSizes.of(output.reducerBytes(), EXACT_FROM_BYTES);
         return new MapStatus(
                 shuffle.shuffle(),
                 new MapIndex(partition().value()),
@@ -212,7 +214,10 @@ public final class TaskRun implements TaskContext, MemoryAccounts, RoutingChecks
                 output.indexFile(),
                 output.indexChecksum(),
                 output.layouts(),
-                ReducerSizes.of(output.reducerBytes(), EXACT_FROM_BYTES));
+                stored.reducers() == shuffle.reducers()
+                        ? stored
+                        : ReducerSizes.of(written.bytesByReducer(shuffle.reducers()), EXACT_FROM_BYTES),
+                stored);
     }
 
     private Map<AccumulatorId, Object> added(List<Accumulator> accumulators) {

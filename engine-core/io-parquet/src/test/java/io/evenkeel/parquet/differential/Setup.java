@@ -10,7 +10,7 @@ import java.util.Set;
 enum Setup {
     OPTIMIZER_OFF(Map.of("evenkeel.optimizer.enabled", "false")),
     ALL_RULES(Map.of()),
-    NO_SMALL_SIDE(Map.of("evenkeel.join.broadcast.maxFiles", "0b")),
+    NO_SMALL_SIDE(Map.of("evenkeel.join.broadcast.maxFiles", "0b", "evenkeel.optimizer.subpartitions", "3")),
     ABANDONED_BROADCAST(Map.of("evenkeel.skew.broadcast.threshold", "1k")),
     WITHOUT_EXCHANGE_REMOVAL(excluding("RemoveRedundantExchange")),
     WITHOUT_PRUNING(excluding("PruneColumns")),

@@ -35,18 +35,33 @@ public final class AggregatedRows implements Records<Object> {
         AggregationContext context = AggregationContext.of(inputs.context(), inputs.rules(), inputs.spills());
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
         try {
-            try (BatchSource pairs = inputs.batchesWithObjects(0)) {
-                if (!(pairs instanceof ReadAhead.Source) && gainsFromPartitions(inputs)) {
-                    aggregation.mergeByPartition(pairs, inputs.pairType(0), inputs.heldBytes() / 2);
-                } else {
-                    aggregation.merge(pairs, () -> inputs.estimatedRows(0), inputs.heldBytes() / 2);
-                }
+            List<ReduceInputs> ranges = inputs.byKeyRange();
+            if (ranges.size() > 1 && ranges.stream().noneMatch(AggregatedRows::mayHaveLargeState)) {
+                aggregation.mergeByRange(ranges);
+            } else {
+                mergeWhole(inputs, aggregation);
             }
             aggregation.finish();
             return of(aggregation);
         } catch (Throwable e) {
             Closing.after(e, aggregation);
             throw e;
+        }
+    }
+
+    /** One state cannot be spilled, so a large one must get its memory before the next operator does. */
+    private static boolean mayHaveLargeState(ReduceInputs range) {
+        return StateSizes.OBJECT_FACTOR * range.bytes(0) > range.heldBytes() / 4
+                && hasEncodedObjects(range.pairType(0).parts().get(1));
+    }
+
+    private static void mergeWhole(ReduceInputs inputs, HashAggregation aggregation) throws Exception {
+        try (BatchSource pairs = inputs.batchesWithObjects(0)) {
+            if (!(pairs instanceof ReadAhead.Source) && gainsFromPartitions(inputs)) {
+                aggregation.mergeByPartition(pairs, inputs.pairType(0), inputs.heldBytes() / 2);
+            } else {
+                aggregation.merge(pairs, () -> inputs.estimatedRows(0), inputs.heldBytes() / 2);
+            }
         }
     }
 
@@ -141,7 +156,7 @@ public final class AggregatedRows implements Records<Object> {
             } catch (IOException | RuntimeException e) {
                 throw e;
             } catch (Exception e) {
-                throw new IllegalStateException("cannot merge spilled states: " + e, e);
+                throw new IllegalStateException("cannot merge states: " + e, e);
             }
         }
 

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.exchange.ReadAhead;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
@@ -10,6 +11,8 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -95,6 +98,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /** The input of the final step that has not been merged yet; null unless it is merged by partition. */
     private @Nullable BufferedPartitions buffered;
+
+    /** The rest of its input if that is merged by range. */
+    private final Deque<ReduceInputs> ranges = new ArrayDeque<>();
 
     private boolean gainsFromPartitions;
     private int rowsUntilCheck;
@@ -270,6 +276,18 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         merge(input);
     }
 
+    /** Merges the first of some {@linkplain ReduceInputs#byKeyRange ranges of keys}, and each other one when the result of the previous one has been read. */
+    void mergeByRange(List<ReduceInputs> all) throws Exception {
+        ranges.addAll(all);
+        mergeRange(ranges.remove());
+    }
+
+    private void mergeRange(ReduceInputs range) throws Exception {
+        try (BatchSource pairs = range.batches(0)) {
+            merge(pairs, () -> range.estimatedRows(0), range.heldBytes() / 2);
+        }
+    }
+
     private void mergeBuffered() throws Exception {
         for (BatchSource partition = nextBuffered(); partition != null; partition = nextBuffered()) {
             merge(partition);
@@ -409,10 +427,13 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             BatchSource partition = spilled.nextPartition();
             maxGroups = partition == null ? Integer.MAX_VALUE : spilled.maxGroups();
             partition = partition == null ? nextBuffered() : partition;
-            if (partition == null) {
+            if (partition != null) {
+                merge(partition);
+            } else if (!ranges.isEmpty()) {
+                mergeRange(ranges.remove());
+            } else {
                 return false;
             }
-            merge(partition);
         }
         return true;
     }
@@ -444,6 +465,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     @Override
     public void close() throws IOException {
         clear(false);
+        ranges.clear();
         if (buffered != null) {
             buffered.close();
         }

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a {@link PartitionRule} to the rows of one task, in their order. Confined to the task's thread. */
+/** Applies a {@link PartitionRule} to the rows of one task, in their order. Subpartitions count as partitions here: those of one reducer have consecutive numbers. Confined to the task's thread. */
 public abstract class PartitionFunction {
 
     /** The partition of a row that is not written. */
@@ -29,7 +29,7 @@ public abstract class PartitionFunction {
     /** Returns the function of one task. Round robin starts at the task's index, so that tasks start with different reducers. */
     public static PartitionFunction of(PartitionRule rule, int task, CodecRegistry codecs) {
         if (rule instanceof PartitionRule.ByHash hash) {
-            return new ByHash(hash.partitions(), hash.nullKeys(), task);
+            return new ByHash(hash, task);
         } else if (rule instanceof PartitionRule.InPlace) {
             return new InPlace(rule.partitions(), task);
         } else if (rule instanceof PartitionRule.ByOrdinal) {
@@ -90,12 +90,14 @@ public abstract class PartitionFunction {
 
         private final NullKeys nullKeys;
         private final RoundRobin spread;
+        private final int subpartitions;
         private boolean hasDivertedNull;
 
-        ByHash(int partitions, NullKeys nullKeys, int task) {
-            super(partitions);
-            this.nullKeys = nullKeys;
-            this.spread = new RoundRobin(partitions, task);
+        ByHash(PartitionRule.ByHash rule, int task) {
+            super(rule.partitions() * rule.subpartitions());
+            this.nullKeys = rule.nullKeys();
+            this.spread = new RoundRobin(rule.partitions(), task);
+            this.subpartitions = rule.subpartitions();
         }
 
         @Override
@@ -104,7 +106,7 @@ public abstract class PartitionFunction {
                 return StructuralHash.reducer(hash, partitions());
             }
             hasDivertedNull = true;
-            return nullKeys == NullKeys.DROPPED ? DROPPED : spread.next();
+            return nullKeys == NullKeys.DROPPED ? DROPPED : spread.next() * subpartitions;
         }
 
         @Override
@@ -143,7 +145,7 @@ public abstract class PartitionFunction {
         private final int own;
 
         InPlace(int partitions, int own) {
-            super(partitions, NullKeys.TOGETHER, 0);
+            super(new PartitionRule.ByHash(partitions), 0);
             this.own = own;
         }
 

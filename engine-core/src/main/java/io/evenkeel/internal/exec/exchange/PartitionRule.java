@@ -10,12 +10,23 @@ public sealed interface PartitionRule extends Serializable {
 
     int partitions();
 
+    /** Returns how many separately readable parts the rows of each reducer are written in. */
+    default int subpartitions() {
+        return 1;
+    }
+
     /**
      * By the high bits of the key's structural hash.
      *
      * @param nullKeys how rows with a null key are treated
+     * @param subpartitions the number of equal ranges of hashes into which each partition is divided
      */
-    record ByHash(int partitions, NullKeys nullKeys) implements PartitionRule {
+    record ByHash(int partitions, NullKeys nullKeys, int subpartitions) implements PartitionRule {
+
+        /** Partitions are not divided. */
+        public ByHash(int partitions, NullKeys nullKeys) {
+            this(partitions, nullKeys, 1);
+        }
 
         /** Rows with a null key go to one reducer. */
         public ByHash(int partitions) {

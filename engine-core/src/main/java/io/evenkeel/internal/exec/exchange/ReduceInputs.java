@@ -18,6 +18,7 @@ import io.evenkeel.stats.TaskMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -35,6 +36,11 @@ public final class ReduceInputs {
     /** Keeps the arrays of in-memory structures within Java's limits. */
     private static final long MAX_HELD_BYTES = 1L << 30;
 
+    /** Smaller subpartitions are processed together, as long as that takes a small share of the memory. */
+    private static final long MIN_RANGE_BYTES = 1 << 19;
+
+    private static final int MIN_RANGES_IN_MEMORY = 64;
+
     /**
      * An input.
      *
@@ -44,7 +50,18 @@ public final class ReduceInputs {
             Supplier<BatchSource> batches,
             Set<RecordLayout> layouts,
             LongSupplier bytes,
-            @Nullable Hot hot) {}
+            @Nullable Hot hot,
+            @Nullable Subpartitions subpartitions) {}
+
+    /** An input that consists of whole subpartitions, which are the reducers of the statuses and the share. */
+    private record Subpartitions(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
+
+        boolean hasSameKeysAs(Subpartitions other) {
+            return share.equals(other.share)
+                    && statuses.get(0).sizes().reducers()
+                            == other.statuses.get(0).sizes().reducers();
+        }
+    }
 
     /** The two halves of {@link Input#batches}. Any thread may call the decoder. */
     private record Hot(ReadAhead readAhead, Supplier<ChunkReader> chunks, Function<ChunkReader, BatchSource> decoder) {
@@ -61,6 +78,7 @@ public final class ReduceInputs {
     private final SpillContext spills;
     private final long operatorBytes;
     private final List<Input> inputs = new ArrayList<>();
+    private boolean ordersGroupsByPartitionHash;
 
     /** Creates the inputs of an operator that should take at most {@code operatorBytes} of the task's memory. */
     public ReduceInputs(
@@ -72,6 +90,24 @@ public final class ReduceInputs {
         this.operatorBytes = operatorBytes;
     }
 
+    private ReduceInputs emptyView() {
+        ReduceInputs view = new ReduceInputs(context, rules, shuffles, spills, operatorBytes);
+        view.ordersGroupsByPartitionHash = ordersGroupsByPartitionHash;
+        return view;
+    }
+
+    /**
+     * Orders groups by the hash that also assigns their partitions and subpartitions. All tasks of an operator on a shuffle with subpartitions do so, even those that read other shuffles in its place.
+     */
+    public void orderGroupsByPartitionHash() {
+        ordersGroupsByPartitionHash = true;
+    }
+
+    /** Returns whether {@link #orderGroupsByPartitionHash} was called. */
+    public boolean ordersGroupsByPartitionHash() {
+        return ordersGroupsByPartitionHash;
+    }
+
     /** Adds a share of a shuffle. */
     public void add(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
         add(statuses, shuffle, share, null);
@@ -80,17 +116,67 @@ public final class ReduceInputs {
     /** Adds a share of a shuffle, which is read ahead if it is hot and {@code readAhead} is not null. */
     public void add(
             List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share, @Nullable ReadAhead readAhead) {
+        int factor = statuses.isEmpty() ? 1 : statuses.get(0).subpartitions();
+        List<MapStatus> stored = factor == 1
+                ? statuses
+                : statuses.stream().map(MapStatus::asStored).toList();
+        ShufflePartitionSpec storedShare = new ShufflePartitionSpec(
+                share.first() * factor, share.end() * factor, share.part(), share.parts(), share.span());
         Set<RecordLayout> layouts = new LinkedHashSet<>();
         statuses.forEach(status -> layouts.addAll(status.layouts()));
         Supplier<ChunkReader> chunks =
-                () -> shuffles.open(shuffle, share, statuses, context.counters(), spills.memory());
+                () -> shuffles.open(shuffle, storedShare, stored, context.counters(), spills.memory());
         Function<ChunkReader, BatchSource> decoder = reader -> new ShuffleSource(reader, context);
         Hot hot = readAhead != null
                         && share.isWhole()
                         && readAhead.applies(bytes(statuses, share), meanBytes(statuses, share))
                 ? new Hot(readAhead, chunks, decoder)
                 : null;
-        inputs.add(new Input(() -> decoder.apply(chunks.get()), layouts, () -> bytes(statuses, share), hot));
+        inputs.add(new Input(
+                () -> decoder.apply(chunks.get()),
+                layouts,
+                () -> bytes(statuses, share),
+                hot,
+                factor > 1 && share.isWhole() && hot == null ? new Subpartitions(stored, shuffle, storedShare) : null));
+    }
+
+    /**
+     * Returns views with the same types, each of which has all rows of some keys, in the order of the hashes that assign the partitions. An operator that processes them in turn has smaller hash tables. Inputs without common subpartitions have one view, which is this object.
+     */
+    public List<ReduceInputs> byKeyRange() {
+        Subpartitions first = inputs.get(0).subpartitions();
+        if (first == null
+                || !inputs.stream()
+                        .map(Input::subpartitions)
+                        .allMatch(other -> other != null && other.hasSameKeysAs(first))) {
+            return List.of(this);
+        }
+        List<ReduceInputs> ranges = new ArrayList<>();
+        for (int from = first.share().first(), end = from + 1;
+                end <= first.share().end();
+                end++) {
+            ReduceInputs range = ofSubpartitions(from, end);
+            if (end == first.share().end()
+                    || range.bytes() >= Math.min(MIN_RANGE_BYTES, operatorBytes / MIN_RANGES_IN_MEMORY)) {
+                ranges.add(range);
+                from = end;
+            }
+        }
+        return ranges;
+    }
+
+    private ReduceInputs ofSubpartitions(int first, int end) {
+        ReduceInputs view = emptyView();
+        for (Input input : inputs) {
+            Subpartitions all = Objects.requireNonNull(input.subpartitions());
+            view.add(all.statuses(), all.shuffle(), new ShufflePartitionSpec(first, end, 0, 1));
+        }
+        return view;
+    }
+
+    /** Returns the approximate serialised size of all inputs. */
+    public long bytes() {
+        return inputs.stream().mapToLong(input -> input.bytes().getAsLong()).sum();
     }
 
     /** Returns the size that a share would have if all reducers were equal. */
@@ -132,12 +218,12 @@ public final class ReduceInputs {
             rows.forEachRemaining(output);
             output.finish();
         }
-        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes, null));
+        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes, null, null));
     }
 
     /** Returns a view of one input, whose key type does not depend on the others. */
     public ReduceInputs only(int input) {
-        ReduceInputs view = new ReduceInputs(context, rules, shuffles, spills, operatorBytes);
+        ReduceInputs view = emptyView();
         view.inputs.add(inputs.get(input));
         return view;
     }
@@ -147,7 +233,7 @@ public final class ReduceInputs {
      * thread may apply the filter to a part of an input.
      */
     public ReduceInputs filtered(UnaryOperator<BatchSource> filter) {
-        ReduceInputs view = new ReduceInputs(context, rules, shuffles, spills, operatorBytes);
+        ReduceInputs view = emptyView();
         for (int number = 0; number < inputs.size(); number++) {
             int input = number;
             Hot hot = inputs.get(input).hot();
@@ -155,7 +241,8 @@ public final class ReduceInputs {
                     () -> filter.apply(batches(input)),
                     inputs.get(input).layouts(),
                     () -> 0,
-                    hot == null ? null : hot.then(pairType(input), filter)));
+                    hot == null ? null : hot.then(pairType(input), filter),
+                    null));
         }
         return view;
     }

@@ -4,13 +4,14 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the hashes by which groups are ordered. Keys that are equal exactly if their encodings are have the hash of the encoding;
- * all others have their {@link StructuralHash}. Confined to the task's thread.
+ * all others, and all keys of a shuffle with subpartitions, have their {@link StructuralHash}. Confined to the task's thread.
  */
 public final class GroupHasher {
 
@@ -21,8 +22,13 @@ public final class GroupHasher {
     private final ByteWriter encoded = new ByteWriter(0);
     private long[] hashes = {};
 
-    public GroupHasher(RowType keyType) {
+    GroupHasher(RowType keyType) {
         this(keyType.ownCodec().canonical() ? keyType.ownCodec() : null);
+    }
+
+    /** Returns the hasher that orders the groups of some inputs. */
+    public static GroupHasher of(ReduceInputs inputs) {
+        return inputs.ordersGroupsByPartitionHash() ? structural() : new GroupHasher(inputs.keyType());
     }
 
     private GroupHasher(@Nullable Codec<Object> canonical) {

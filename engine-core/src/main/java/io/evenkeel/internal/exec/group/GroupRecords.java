@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.group;
 
-import io.evenkeel.error.Closing;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.record.Records;
@@ -16,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link Grouping} as pairs of a key and its values. Confined to the task's thread. */
@@ -27,7 +26,7 @@ public final class GroupRecords implements Records<Object> {
 
     private final SpillContext context;
     private final GroupSchema schema;
-    private final Grouping grouping;
+    private final GroupsByRange grouping;
     private final boolean isCogroup;
     private final @Nullable Comparator<Object> valueOrder;
 
@@ -51,28 +50,13 @@ public final class GroupRecords implements Records<Object> {
             @Nullable SerializableFunction<Object, Object> field)
             throws IOException {
         this.context = inputs.spills();
-        this.schema = GroupSchema.of(
-                IntStream.range(0, sides).mapToObj(inputs::pairType).toList());
+        this.schema = GroupSchema.of(inputs, sides);
         this.presorted =
                 field == null ? null : new PresortedGroups(schema.values().get(0), field, inputs.codecs());
-        this.grouping = new Grouping(
-                context,
-                schema,
-                inputs.heldBytes(),
-                IntStream.range(0, sides).mapToLong(inputs::bytes).sum());
         this.isCogroup = isCogroup;
         this.valueOrder = valueOrder;
-        try {
-            for (int side = 0; side < sides; side++) {
-                try (BatchSource input = inputs.batches(side)) {
-                    grouping.addAll(side, input);
-                }
-            }
-            this.groups = grouping.finish();
-        } catch (Throwable e) {
-            Closing.after(e, grouping);
-            throw e;
-        }
+        this.grouping = new GroupsByRange(inputs, schema, UnaryOperator.identity());
+        this.groups = grouping;
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.evenkeel.internal.exec.group;
 
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The types of a grouping's keys and values, with the hasher and the decoders that all its parts share. Confined to the task's thread.
@@ -11,11 +13,18 @@ import java.util.List;
  */
 record GroupSchema(GroupHasher hasher, RowDecoder keys, List<RowDecoder> values) {
 
+    /** Returns the schema of the first inputs. */
+    static GroupSchema of(ReduceInputs inputs, int sides) {
+        return of(
+                GroupHasher.of(inputs),
+                IntStream.range(0, sides).mapToObj(inputs::pairType).toList());
+    }
+
     /** @param pairTypes of each input; all have the same key type */
-    static GroupSchema of(List<RowType> pairTypes) {
+    static GroupSchema of(GroupHasher hasher, List<RowType> pairTypes) {
         RowType keyType = pairTypes.get(0).parts().get(0);
         return new GroupSchema(
-                new GroupHasher(keyType),
+                hasher,
                 new RowDecoder(keyType),
                 pairTypes.stream()
                         .map(pairs -> new RowDecoder(pairs.parts().get(1)))

@@ -1,33 +1,28 @@
 package io.evenkeel.internal.exec.group;
 
-import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The groups of one input, for operators that work on the values of a key. Confined to the task's thread. */
 public final class KeyGroups implements Closeable {
-    private final Grouping grouping;
     private final GroupCursor groups;
 
+    /** Groups the first input, whose pairs pass through {@code observer}, possibly in several parts. */
+    public KeyGroups(ReduceInputs inputs, UnaryOperator<BatchSource> observer) throws IOException {
+        this.groups = new GroupsByRange(inputs, GroupSchema.of(inputs, 1), observer);
+    }
+
     /**
-     * Reads and closes {@code pairs}, which are rows of an input in any order.
+     * Reads and closes {@code pairs}, which are rows of the first input in any order.
      *
      * @param bytes a lower estimate of their size
      */
-    public KeyGroups(ReduceInputs inputs, int input, BatchSource pairs, long bytes) throws IOException {
-        GroupSchema schema = GroupSchema.of(List.of(inputs.pairType(input)));
-        this.grouping = new Grouping(inputs.spills(), schema, inputs.heldBytes(), bytes);
-        try (pairs) {
-            grouping.addAll(0, pairs);
-            this.groups = grouping.finish();
-        } catch (Throwable e) {
-            Closing.after(e, grouping);
-            throw e;
-        }
+    public KeyGroups(ReduceInputs inputs, BatchSource pairs, long bytes) throws IOException {
+        this.groups = new GroupsByRange(inputs, GroupSchema.of(inputs, 1), pairs, bytes);
     }
 
     /** Moves to the next group, which invalidates the values of the current one. Returns false at the end. */
@@ -58,6 +53,6 @@ public final class KeyGroups implements Closeable {
 
     @Override
     public void close() throws IOException {
-        grouping.close();
+        groups.close();
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.join;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.join.SpilledJoin.Partition;
 import io.evenkeel.internal.memory.MemoryLease;
@@ -48,6 +49,9 @@ public final class HashJoin implements BatchSource {
     /** The spills that have partitions left, the deepest level first. */
     private final Deque<SpilledJoin> spills = new ArrayDeque<>();
 
+    /** The {@linkplain ReduceInputs#byKeyRange ranges of keys} that have not been started. */
+    private final Deque<Partition> ranges = new ArrayDeque<>();
+
     private @Nullable BatchSource probe;
     private @Nullable NestedLoop nestedLoop;
 
@@ -78,17 +82,27 @@ public final class HashJoin implements BatchSource {
         this.memory = context.memory().lease(new Unspillable("build side of a join"));
     }
 
-    /** Opens the join of two shuffled or co-partitioned inputs. It reads the build side, and the probe side too if it spills. */
+    /** Opens the join of two shuffled or co-partitioned inputs. It reads the build side of their first range of keys, and the probe side too if it spills. */
     public static HashJoin open(JoinType type, @Nullable JoinMatch match, ReduceInputs inputs) throws IOException {
         boolean usesVectors = inputs.rules().vectorizes() && inputs.rules().eliminatesCalls();
-        return open(
+        RowType left = inputs.pairType(0);
+        RowType right = inputs.pairType(1);
+        List<Partition> ranges = inputs.byKeyRange().stream()
+                .map(range -> new Partition(
+                        new JoinInput(left, range.bytes(0), () -> range.batches(0, left)),
+                        new JoinInput(right, range.bytes(1), () -> range.batches(1, right)),
+                        true))
+                .toList();
+        HashJoin join = open(
                 type,
                 match == null ? null : new Condition(match, inputs.codecs(), usesVectors),
-                new JoinInput(inputs.pairType(0), inputs.bytes(0), () -> inputs.batches(0)),
-                new JoinInput(inputs.pairType(1), inputs.bytes(1), () -> inputs.batches(1)),
+                ranges.get(0).left(),
+                ranges.get(0).right(),
                 inputs.spills(),
                 inputs.heldBytes(),
                 inputs.context()::checkCancelled);
+        join.ranges.addAll(ranges.subList(1, ranges.size()));
+        return join;
     }
 
     /**
@@ -205,7 +219,7 @@ public final class HashJoin implements BatchSource {
         return null;
     }
 
-    /** Moves on to the next block or partition. Returns false at the end. */
+    /** Moves on to the next block, partition or range. Returns false at the end. */
     private boolean advance() throws IOException {
         NestedLoop loop = nestedLoop;
         if (loop != null) {
@@ -213,7 +227,12 @@ public final class HashJoin implements BatchSource {
             probeBlock(loop);
             return true;
         } else if (spills.isEmpty()) {
-            return false;
+            Partition range = ranges.poll();
+            if (range != null) {
+                closeInputs();
+                start(new Partition(own(range.left()), own(range.right()), true));
+            }
+            return range != null;
         }
         Partition partition = spills.element().next();
         if (partition == null) {
@@ -224,13 +243,20 @@ public final class HashJoin implements BatchSource {
         return true;
     }
 
+    private void closeInputs() throws IOException {
+        List<BatchSource> opened = List.copyOf(inputs);
+        inputs.clear();
+        Cleanup.closeAll(opened);
+    }
+
     @Override
     public void close() throws IOException {
         probe = null;
         nestedLoop = null;
+        ranges.clear();
         Cleanup cleanup = new Cleanup();
         cleanup.run(memory::close);
-        inputs.forEach(input -> cleanup.run(input::close));
+        cleanup.run(this::closeInputs);
         spills.forEach(spill -> cleanup.run(spill::close));
         spills.clear();
         cleanup.throwFailure();

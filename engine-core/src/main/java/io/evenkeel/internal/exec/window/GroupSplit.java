@@ -16,6 +16,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +138,7 @@ public record GroupSplit(
             KeyLanes keyLanes = new KeyLanes(part, inputs);
             output.beginWith(inputs.pairType(0));
             RowSorter sorter = new RowSorter(inputs, 0, order);
-            try (KeyGroups groups = new KeyGroups(inputs, 0, inputs.batches(0), inputs.bytes(0))) {
+            try (KeyGroups groups = new KeyGroups(inputs, UnaryOperator.identity())) {
                 while (groups.next()) {
                     Object key = groups.key();
                     int lane = keyLanes.of(key);

@@ -58,7 +58,7 @@ final class KeyLanes {
      * lanes keep. Input without a deterministic order may get another type when it is recomputed, and has no order to keep.
      */
     static GroupHasher hasher(HotPart part, ReduceInputs inputs) {
-        return part.isOrdered() ? new GroupHasher(inputs.keyType()) : GroupHasher.structural();
+        return part.isOrdered() ? GroupHasher.of(inputs) : GroupHasher.structural();
     }
 
     /** Returns whether a lane has a single key. */

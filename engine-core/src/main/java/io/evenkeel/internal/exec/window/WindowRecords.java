@@ -14,6 +14,7 @@ import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,9 @@ public final class WindowRecords implements Records<Object> {
         this.batchesSmallPartitions = batchesLargePartitions && partitions == null;
         this.sorter = new RowSorter(inputs, spec);
         this.evaluators = new Evaluator[spec.calls().size()];
-        this.groups = group(inputs, spec, inputs.batches(0));
+        this.groups = spec.limit() == null
+                ? new KeyGroups(inputs, checksum(inputs, spec))
+                : group(inputs, spec, inputs.batches(0));
     }
 
     /** Computes a window over an input that has all rows of its keys. The caller closes the result. */
@@ -86,14 +89,18 @@ public final class WindowRecords implements Records<Object> {
 
     /** Reads and closes the pairs of the first input, and returns their groups. */
     static KeyGroups group(ReduceInputs inputs, WindowSpec spec, BatchSource pairs) throws Exception {
-        ContentOrder content = ContentOrder.ofPeers(spec, inputs);
         // Which rows a limit drops depends on memory, so the checksum comes first.
-        BatchSource rows = content == null ? pairs : content.addingToChecksum(pairs);
+        BatchSource rows = checksum(inputs, spec).apply(pairs);
         GroupLimit limit = spec.limit();
         if (limit != null) {
             rows = LimitedGroups.of(inputs, spec.order(), limit, rows);
         }
-        return new KeyGroups(inputs, 0, rows, limit == null ? inputs.bytes(0) : 0);
+        return new KeyGroups(inputs, rows, limit == null ? inputs.bytes(0) : 0);
+    }
+
+    private static UnaryOperator<BatchSource> checksum(ReduceInputs inputs, WindowSpec spec) {
+        ContentOrder content = ContentOrder.ofPeers(spec, inputs);
+        return content == null ? UnaryOperator.identity() : content::addingToChecksum;
     }
 
     @Override

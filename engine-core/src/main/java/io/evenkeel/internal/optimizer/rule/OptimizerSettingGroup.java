@@ -15,6 +15,9 @@ public final class OptimizerSettingGroup implements SettingGroup {
     @Override
     public List<Setting<?>> settings() {
         return List.of(
-                OptimizerSettings.ENABLED, OptimizerSettings.EXCLUDED_RULES, OptimizerSettings.POISON_PRUNED_COLUMNS);
+                OptimizerSettings.ENABLED,
+                OptimizerSettings.EXCLUDED_RULES,
+                OptimizerSettings.SUBPARTITIONS,
+                OptimizerSettings.POISON_PRUNED_COLUMNS);
     }
 }

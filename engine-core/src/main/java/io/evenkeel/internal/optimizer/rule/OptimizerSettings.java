@@ -23,6 +23,13 @@ public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) im
             "The optimizer rules that are turned off.",
             OptimizerSettings::parseRules);
 
+    public static final Setting<Integer> SUBPARTITIONS = Setting.integer(
+            "evenkeel.optimizer.subpartitions",
+            0,
+            0,
+            256,
+            "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle. 0 derives it from the size of the input files. A shuffle has at most 256 in all.");
+
     public static final Setting<Boolean> POISON_PRUNED_COLUMNS = Setting.flag(
             "evenkeel.optimizer.poisonPrunedColumns",
             false,

@@ -12,6 +12,7 @@ public enum RuleName {
     COLLECT_SMALL_SORT("CollectSmallSort"),
     TAKE_TOP_ROWS("TakeTopRows"),
     COALESCE_SCANS("CoalesceScans"),
+    WRITE_SUBPARTITIONS("WriteSubpartitions"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
 

@@ -114,9 +114,11 @@ final class GroupingTest {
     }
 
     private static GroupSchema schema(RowType keyType, int sides) {
-        return GroupSchema.of(IntStream.range(0, sides)
-                .mapToObj(side -> RowType.pair(keyType, valueType(side)))
-                .toList());
+        return GroupSchema.of(
+                new GroupHasher(keyType),
+                IntStream.range(0, sides)
+                        .mapToObj(side -> RowType.pair(keyType, valueType(side)))
+                        .toList());
     }
 
     /** Groups the pairs and reads all groups, while memory is requested from time to time. Returns whether it sorted. */

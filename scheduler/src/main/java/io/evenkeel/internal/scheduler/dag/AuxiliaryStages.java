@@ -5,6 +5,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.internal.exec.exchange.KeyLanes;
 import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.exchange.Redistribution;
+import io.evenkeel.internal.optimizer.WriteSubpartitions;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -47,6 +48,7 @@ final class AuxiliaryStages {
 
     private final boolean isEnabled;
     private final ExternalCache kept;
+    private final WriteSubpartitions subpartitions;
     private final Map<ShuffleId, PlannedStage> stages = new HashMap<>();
     private final Map<Object, List<ShuffleId>> byOwner = new HashMap<>();
     private final Map<Shared, List<Auxiliary>> sharedRounds = new HashMap<>();
@@ -62,7 +64,8 @@ final class AuxiliaryStages {
         }
     }
 
-    AuxiliaryStages(boolean isEnabled, ExternalCache kept) {
+    AuxiliaryStages(boolean isEnabled, ExternalCache kept, WriteSubpartitions subpartitions) {
+        this.subpartitions = subpartitions;
         this.isEnabled = isEnabled;
         this.kept = kept;
     }
@@ -182,7 +185,7 @@ final class AuxiliaryStages {
         ShuffleId output = site.shuffles().get(input);
         List<ReadSite> sites = new ArrayList<>(List.of(site));
         sites.addAll(ReadSites.ofOpaque(producer.opaqueInputs(input), this, kept));
-        StageSteps steps = StageSteps.upTo(rows, kept);
+        StageSteps steps = StageSteps.upTo(rows, kept, subpartitions);
         Set<ShuffleId> inputs = new LinkedHashSet<>(steps.shufflesRead());
         sites.forEach(each -> inputs.addAll(each.allShuffles()));
         site.shuffles().stream().filter(ShuffleId::isOfParts).forEach(inputs::remove);
@@ -241,7 +244,8 @@ final class AuxiliaryStages {
             ShuffleId output = newShuffle();
             Determinism determinism = Determinism.UNORDERED.and(node.determinism());
             StageProgram program = new StageProgram(
-                    List.of(new Step.ReduceStep(site.shuffles(), site.operator(), null)),
+                    List.of(new Step.ReduceStep(
+                            site.shuffles(), site.operator(), null, subpartitions.dividesAny(site.shuffles()))),
                     new StageOutput.ToLanes(new ShuffleSpec(output, site.lanes()), round));
             ShuffleMapStage spec = spec(output, site.lanes(), inputs, List.of(read), determinism, node);
             add(new PlannedStage(spec, program, StageOperators.of(node, kept)), owners);

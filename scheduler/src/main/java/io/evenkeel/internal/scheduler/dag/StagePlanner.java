@@ -13,6 +13,7 @@ import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.optimizer.CoalesceScans;
+import io.evenkeel.internal.optimizer.WriteSubpartitions;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -51,6 +52,7 @@ public final class StagePlanner {
     private final AuxiliaryStages auxiliary;
     private final ExternalCache kept;
     private final CoalesceScans scans;
+    private final WriteSubpartitions subpartitions;
     private final Map<ShuffleId, PlannedStage> byShuffle = new LinkedHashMap<>();
     private int nextStage;
 
@@ -61,16 +63,22 @@ public final class StagePlanner {
      * @param usesAuxiliaryStages whether operators get stages that can process their hot partitions first
      * @param kept the datasets that another engine caches
      */
-    public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages, ExternalCache kept, CoalesceScans scans) {
+    public StagePlanner(
+            CodecRegistry codecs,
+            boolean usesAuxiliaryStages,
+            ExternalCache kept,
+            CoalesceScans scans,
+            WriteSubpartitions subpartitions) {
         this.scans = scans;
+        this.subpartitions = subpartitions;
         this.codecs = codecs;
-        this.auxiliary = new AuxiliaryStages(usesAuxiliaryStages, kept);
+        this.auxiliary = new AuxiliaryStages(usesAuxiliaryStages, kept, subpartitions);
         this.kept = kept;
     }
 
     /** Creates a planner for executors that cache all datasets themselves. */
     public StagePlanner(CodecRegistry codecs, boolean usesAuxiliaryStages) {
-        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.OFF);
+        this(codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.OFF, WriteSubpartitions.off());
     }
 
     /** Creates a planner that has planned nothing yet, and that plans no stages for hot reducers. */
@@ -103,7 +111,7 @@ public final class StagePlanner {
             List<PartitionIndex> partitions,
             CallSite callSite) {
         Map<ShuffleId, PlannedStage> producers = producers(root, action.sight());
-        StageSteps steps = StageSteps.upTo(root, kept);
+        StageSteps steps = StageSteps.upTo(root, kept, subpartitions);
         StageId id = new StageId(nextStage++);
         List<ReadSite> sites =
                 ReadSites.ofResult(id, read, action, partitions.size() == root.partitions(), auxiliary, kept);
@@ -131,6 +139,7 @@ public final class StagePlanner {
      * that end with it.
      */
     public List<ShuffleMapStage> forget(ShuffleId shuffle) {
+        subpartitions.forget(shuffle);
         return specs(Stream.concat(auxiliary.forget(shuffle).stream(), Stream.ofNullable(byShuffle.remove(shuffle))));
     }
 
@@ -166,6 +175,7 @@ public final class StagePlanner {
             }
         }
         Map<ShuffleId, PlannedStage> producers = new LinkedHashMap<>();
+        subpartitions.plan(order, sight);
         CoalesceScans scansOfJob = scans.forJob(order, sight);
         for (PlanNode node : order) {
             if (node instanceof ExchangeNode exchange) {
@@ -202,7 +212,7 @@ public final class StagePlanner {
             PlanNode rows = exchange.partitioning() instanceof Partitioning.Hash && nullKeys != NullKeys.SPREAD
                     ? scansOfJob.inputOf(exchange)
                     : exchange.input();
-            StageSteps steps = StageSteps.upTo(rows, kept);
+            StageSteps steps = StageSteps.upTo(rows, kept, subpartitions);
             List<ReadSite> sites = ReadSites.ofMaps(exchange, nullKeys == NullKeys.SPREAD, auxiliary, kept);
             ShuffleMapStage spec = new ShuffleMapStage(
                     new StageId(nextStage++),
@@ -262,7 +272,7 @@ public final class StagePlanner {
     private PartitionRule rule(ExchangeNode exchange, NullKeys nullKeys) {
         int partitions = exchange.partitions();
         if (exchange.partitioning() instanceof Partitioning.Hash) {
-            return new PartitionRule.ByHash(partitions, nullKeys);
+            return new PartitionRule.ByHash(partitions, nullKeys, subpartitions.count(exchange.shuffle()));
         } else if (exchange.partitioning() instanceof Partitioning.RoundRobin) {
             boolean sorted = exchange.input().determinism() == Determinism.UNORDERED;
             return new PartitionRule.ByOrdinal(partitions, sorted);

@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.dag;
 
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.exec.operator.RowSource;
+import io.evenkeel.internal.optimizer.WriteSubpartitions;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
@@ -28,10 +29,12 @@ final class StageSteps extends PlanFold<Integer> {
 
     private final PlanNode last;
     private final ExternalCache kept;
+    private final WriteSubpartitions subpartitions;
     private final List<Step> steps = new ArrayList<>();
     private final Set<ShuffleId> read = new LinkedHashSet<>();
 
-    private StageSteps(PlanNode last, ExternalCache kept) {
+    private StageSteps(PlanNode last, ExternalCache kept, WriteSubpartitions subpartitions) {
+        this.subpartitions = subpartitions;
         this.last = last;
         this.kept = kept;
     }
@@ -41,8 +44,8 @@ final class StageSteps extends PlanFold<Integer> {
      *
      * @param kept the datasets that another engine caches
      */
-    static StageSteps upTo(PlanNode last, ExternalCache kept) {
-        StageSteps made = new StageSteps(last, kept);
+    static StageSteps upTo(PlanNode last, ExternalCache kept, WriteSubpartitions subpartitions) {
+        StageSteps made = new StageSteps(last, kept, subpartitions);
         made.fold(last);
         return made;
     }
@@ -136,7 +139,7 @@ final class StageSteps extends PlanFold<Integer> {
         List<ShuffleId> inputs =
                 node.exchanges().stream().map(ExchangeNode::shuffle).toList();
         read.addAll(inputs);
-        return add(new Step.ReduceStep(inputs, node.operator(), node.id()));
+        return add(new Step.ReduceStep(inputs, node.operator(), node.id(), subpartitions.dividesAny(inputs)));
     }
 
     @Override

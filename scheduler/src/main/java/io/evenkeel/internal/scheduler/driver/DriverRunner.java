@@ -21,6 +21,7 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.optimizer.CoalesceScans;
+import io.evenkeel.internal.optimizer.WriteSubpartitions;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
@@ -122,7 +123,11 @@ public abstract class DriverRunner implements PlanRunner {
 
     private StagePlanner newPlanner() {
         return new StagePlanner(
-                codecs, usesAuxiliaryStages, ExternalCache.NOTHING, CoalesceScans.of(configuration, this::slots));
+                codecs,
+                usesAuxiliaryStages,
+                ExternalCache.NOTHING,
+                CoalesceScans.of(configuration, this::slots),
+                WriteSubpartitions.of(configuration));
     }
 
     /** Starts the first executors, and has them ended with the JVM. */

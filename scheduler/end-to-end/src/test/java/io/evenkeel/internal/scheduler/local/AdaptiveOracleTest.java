@@ -90,7 +90,8 @@ final class AdaptiveOracleTest {
                     List.of("0.2", "2", "1000").get(random.nextInt(3)),
             "evenkeel.adaptive.byKey.maxReplication", List.of("1", "1000").get(random.nextInt(2)),
             "evenkeel.adaptive.twoStage.minShare", List.of("0", "0.3").get(random.nextInt(2)),
-            "evenkeel.adaptive.broadcast.enabled", Boolean.toString(random.nextInt(3) == 0)
+            "evenkeel.adaptive.broadcast.enabled", Boolean.toString(random.nextInt(3) == 0),
+            "evenkeel.optimizer.subpartitions", Integer.toString(1 + random.nextInt(4))
         };
     }
 

@@ -84,7 +84,9 @@ final class SkewedPlansTest {
             "evenkeel.stragglers.forcedRows",
             random.nextBoolean() ? "0" : "50",
             "evenkeel.adaptive.broadcast.enabled",
-            Boolean.toString(random.nextInt(4) == 0)
+            Boolean.toString(random.nextInt(4) == 0),
+            "evenkeel.optimizer.subpartitions",
+            Integer.toString(1 + random.nextInt(3))
         };
         try (TestCluster cluster = TestCluster.of(2, 4, directory, settings)) {
             for (int query = 0; query < 8; query++) {

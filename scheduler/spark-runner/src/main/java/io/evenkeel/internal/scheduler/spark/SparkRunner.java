@@ -21,6 +21,7 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.optimizer.CoalesceScans;
+import io.evenkeel.internal.optimizer.WriteSubpartitions;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -146,7 +147,8 @@ public final class SparkRunner implements PlanRunner {
         this.readings = new DecidedReads(events);
         AdaptiveRules rules = Providers.rules(configuration);
         this.usesAuxiliaryStages = rules.usesAuxiliaryStages();
-        this.planner = new StagePlanner(codecs, usesAuxiliaryStages, this::source, CoalesceScans.OFF);
+        this.planner = new StagePlanner(
+                codecs, usesAuxiliaryStages, this::source, CoalesceScans.OFF, WriteSubpartitions.off());
         ReportedTasks reported = new ReportedTasks(
                 events, stages, codecs, loader, SketchSettings.from(configuration), rules, readings, this::slots);
         this.reports = new TaskReports(reported::take);

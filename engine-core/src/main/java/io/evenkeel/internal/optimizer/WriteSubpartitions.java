@@ -1,0 +1,108 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
+import io.evenkeel.internal.format.compression.StoredFile;
+import io.evenkeel.internal.format.file.FileSource;
+import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
+import io.evenkeel.internal.optimizer.rule.RuleName;
+import io.evenkeel.internal.plan.Partitioning;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.shuffle.ShuffleSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Lets map tasks write each partition of a hash shuffle as several ranges of hashes, which the reducer processes in turn. Its hash tables then fit into the CPU cache and are garbage before they are promoted, as with more reducers, but no dataset or output changes its partitions. This is the radix partitioning of DuckDB's joins and aggregations, in the pass that the shuffle makes anyway.
+ *
+ * <p>It acts when a stage is planned, and remembers its decision as long as the shuffle exists, because the order of groups depends on it. Confined to one thread at a time.
+ */
+public final class WriteSubpartitions {
+
+    /** The size of the input files for each subpartition. */
+    private static final long FILE_BYTES = 4 << 20;
+
+    /** The limit for a whole shuffle. With more, its batches are too short. */
+    private static final int MAX_SUBPARTITIONS = 256;
+
+    /** The number for each partition: 1 turns the rule off, and 0 derives it from the input. */
+    private final int configured;
+
+    private final Map<ShuffleId, Integer> decided = new HashMap<>();
+
+    private WriteSubpartitions(int configured) {
+        this.configured = configured;
+    }
+
+    /** Returns a rule that divides nothing. */
+    public static WriteSubpartitions off() {
+        return new WriteSubpartitions(1);
+    }
+
+    /** Returns the rule as the settings enable it. The hash writer would create a file for each subpartition. */
+    public static WriteSubpartitions of(Configuration configuration) {
+        return OptimizerSettings.from(configuration).isEnabled(RuleName.WRITE_SUBPARTITIONS)
+                        && configuration.get(ShuffleSettings.MANAGER) != ShuffleSettings.Manager.HASH
+                ? new WriteSubpartitions(configuration.get(OptimizerSettings.SUBPARTITIONS))
+                : off();
+    }
+
+    /** Decides for the shuffles of a job that no earlier job had. A JDBC ledger expects the orders of earlier releases. */
+    public void plan(List<PlanNode> nodes, PartitionVisibility sight) {
+        long bySize = configured == 0 ? fileBytes(nodes) / FILE_BYTES : 0;
+        for (PlanNode node : nodes) {
+            if (node instanceof ReduceNode reduce) {
+                int inAll =
+                        (int) Math.min(MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
+                int count = sight == PartitionVisibility.NUMBERS || !gains(reduce)
+                        ? 1
+                        : Math.max(1, inAll / reduce.partitions());
+                reduce.exchanges().forEach(exchange -> decided.putIfAbsent(exchange.shuffle(), count));
+            }
+        }
+    }
+
+    private static long fileBytes(List<PlanNode> nodes) {
+        long bytes = 0;
+        for (PlanNode node : nodes) {
+            if (node instanceof SourceNode scan && scan.source() instanceof FileSource<?> files) {
+                bytes += files.files().stream().mapToLong(StoredFile::size).sum();
+            }
+        }
+        return bytes;
+    }
+
+    private static boolean gains(ReduceNode reduce) {
+        ReduceOperator operator = reduce.operator();
+        boolean hashesKeys = operator instanceof ReduceOperator.Aggregate
+                || operator instanceof ReduceOperator.AnyJoin
+                || operator instanceof ReduceOperator.Group
+                || operator instanceof ReduceOperator.Cogroup
+                || (operator instanceof ReduceOperator.Window window
+                        && window.spec().limit() == null);
+        return hashesKeys
+                && reduce.partitions() > 1
+                && reduce.exchanges().stream()
+                        .allMatch(exchange -> exchange.partitioning() instanceof Partitioning.Hash);
+    }
+
+    /** Returns the number of subpartitions in each partition of a shuffle. */
+    public int count(ShuffleId shuffle) {
+        return decided.getOrDefault(shuffle, 1);
+    }
+
+    /** Returns whether one of some shuffles has subpartitions. */
+    public boolean dividesAny(List<ShuffleId> shuffles) {
+        return shuffles.stream().anyMatch(shuffle -> count(shuffle) > 1);
+    }
+
+    /** Forgets a shuffle that no plan references any more. */
+    public void forget(ShuffleId shuffle) {
+        decided.remove(shuffle);
+    }
+}
