@@ -7,6 +7,7 @@ import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.hash.KeyKind;
+import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
@@ -36,7 +37,8 @@ public final class AggregatedRows implements Records<Object> {
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
         try {
             List<ReduceInputs> ranges = inputs.byKeyRange();
-            if (ranges.size() > 1 && ranges.stream().noneMatch(AggregatedRows::mayHaveLargeState)) {
+            if (ranges.size() > 1
+                    && (combiner.selectsValue() || ranges.stream().noneMatch(AggregatedRows::mayHaveLargeState))) {
                 aggregation.mergeByRange(ranges);
             } else {
                 mergeWhole(inputs, aggregation);
@@ -52,7 +54,11 @@ public final class AggregatedRows implements Records<Object> {
     /** One state cannot be spilled, so a large one must get its memory before the next operator does. */
     private static boolean mayHaveLargeState(ReduceInputs range) {
         return StateSizes.OBJECT_FACTOR * range.bytes(0) > range.heldBytes() / 4
-                && hasEncodedObjects(range.pairType(0).parts().get(1));
+                && hasVariableWidth(range.pairType(0).parts().get(1));
+    }
+
+    private static boolean hasVariableWidth(RowType type) {
+        return type.kind() == RowType.Kind.ENCODED || type.parts().stream().anyMatch(AggregatedRows::hasVariableWidth);
     }
 
     private static void mergeWhole(ReduceInputs inputs, HashAggregation aggregation) throws Exception {
@@ -153,10 +159,8 @@ public final class AggregatedRows implements Records<Object> {
         public @Nullable Batch next() throws IOException {
             try {
                 return aggregation.nextPairs();
-            } catch (IOException | RuntimeException e) {
-                throw e;
             } catch (Exception e) {
-                throw new IllegalStateException("cannot merge states: " + e, e);
+                throw PulledRows.<RuntimeException>unchecked(e); // the user's exception, as in an earlier merge
             }
         }
 
