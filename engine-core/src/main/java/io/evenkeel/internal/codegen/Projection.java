@@ -188,7 +188,7 @@ final class Projection {
                 shape, shape.components().stream().map(Projection::computed).toList());
     }
 
-    /** Returns the layout of the one record or {@code Row} that a value is unless it is null; null for any other choice. */
+    /** Returns the layout of the records of one class, or the {@code Row}, that a value is unless it is null; null for any other choice. */
     private @Nullable RowForm layoutOrNull(Value.Choice choice, Class<?> declared) {
         List<Value> others = choice.alternatives().stream()
                 .filter(value -> value != Value.Special.NULL)
@@ -197,7 +197,9 @@ final class Projection {
         if (others.size() == choice.alternatives().size() || !declared.isAssignableFrom(present.type())) {
             return null;
         }
-        return present instanceof Value.Struct || isNewBean(present)
+        return present instanceof Value.Struct
+                        || isNewBean(present)
+                        || (present instanceof Value.Choice some && isRecord(some))
                 ? layout(present, declared)
                 : present instanceof Value.Input ? null : rowLayout(present);
     }

@@ -9,6 +9,7 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.FunctionUse;
+import io.evenkeel.internal.lambda.PairOfFunctions;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Pair;
@@ -124,7 +125,7 @@ public final class Projections {
 
     /** Key and value of a row as a pair. */
     public record ToPair<T, K, V>(SerializableFunction<? super T, K> key, SerializableFunction<? super T, V> value)
-            implements SerializableFunction<T, Pair<K, V>> {
+            implements SerializableFunction<T, Pair<K, V>>, PairOfFunctions {
         @Override
         public Pair<K, V> apply(T row) throws Exception {
             return new Pair<>(key.apply(row), value.apply(row));

@@ -35,7 +35,7 @@ final class ComputedStep {
     /** Creates the rows that are passed on. */
     private final RecordLoops results;
 
-    /** The column that is 0 where a filter among {@link CollapsedSteps} has rejected a row, or -1. */
+    /** The column that is 0 where a filter among {@link CollapsedSteps} has rejected a row or a null is dropped, or -1. */
     private final int presence;
 
     private final List<Addition> additions = new ArrayList<>();
@@ -52,7 +52,8 @@ final class ComputedStep {
             ComputedColumns computed,
             RowFilter conditions,
             List<LongAccumulator> accumulators,
-            boolean encodesStrings) {
+            boolean encodesStrings,
+            boolean dropsNull) {
         RowForm form = computed.rows().form();
         for (LongAccumulator accumulator : accumulators) {
             additions.add(
@@ -60,7 +61,7 @@ final class ComputedStep {
             form = form.parts().get(0);
         }
         boolean isCollapsed = form.valueType() == CollapsedSteps.Passed.class;
-        if (isCollapsed && form instanceof RowForm.OrNull nullable) {
+        if ((isCollapsed || dropsNull) && form instanceof RowForm.OrNull nullable) {
             this.presence = nullable.number();
             form = nullable.form();
         } else {
@@ -80,9 +81,13 @@ final class ComputedStep {
                         rows.columns().length + computed.types().size(), results));
     }
 
-    /** Returns the step for rows like these; empty if a different order of calls could be observed. */
+    /**
+     * Returns the step for rows like these; empty if a different order of calls could be observed.
+     *
+     * @param dropsNull whether the step may drop the results that are null
+     */
     static Optional<ComputedStep> of(
-            ColumnRows rows, SerializableFunction<Object, Object> function, boolean encodesStrings) {
+            ColumnRows rows, SerializableFunction<Object, Object> function, boolean encodesStrings, boolean dropsNull) {
         if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
         }
@@ -91,8 +96,8 @@ final class ComputedStep {
         return rows.records()
                 .computed(deferring, rows.columns().length)
                 .flatMap(computed -> RowFilter.of(rows)
-                        .map(conditions ->
-                                new ComputedStep(rows, deferring, computed, conditions, accumulators, encodesStrings)));
+                        .map(conditions -> new ComputedStep(
+                                rows, deferring, computed, conditions, accumulators, encodesStrings, dropsNull)));
     }
 
     /**

@@ -7,9 +7,13 @@ import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PairOfFunctions;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +26,23 @@ public final class RowProjection {
     private final RowForm form;
     private final boolean hasObjects;
     private final SerializableFunction<Object, Object> function;
-    private final @Nullable ComputedColumns computed;
-    private @Nullable FunctionEvaluator evaluator;
+    /** The functions that fill new columns, in the order of those; none if the result only rearranges columns. */
+    private final List<Computation> computations;
+
+    private @Nullable List<FunctionEvaluator> evaluators;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
     private @Nullable RowAssembler assembler;
+
+    private record Computation(SerializableFunction<Object, Object> function, ComputedColumns columns) {}
 
     private RowProjection(
             RecordLoops records,
             RowForm form,
             SerializableFunction<Object, Object> function,
-            @Nullable ComputedColumns computed) {
+            List<Computation> computations) {
         this.function = function;
-        this.computed = computed;
+        this.computations = computations;
         this.records = records;
         this.form = form;
         this.hasObjects = Arrays.stream(form.types())
@@ -45,13 +53,45 @@ public final class RowProjection {
     /** Returns the projection for rows like these; empty if the function is impure or computes mutable values. */
     public static Optional<RowProjection> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
         RecordLoops records = rows.records();
-        return rows.isMapped()
-                ? Optional.empty()
-                : Optional.ofNullable(records.reads().of(function).part())
-                        .map(form -> new RowProjection(records, form, function, null))
-                        .or(() -> records.computed(function, rows.columns().length)
-                                .map(more ->
-                                        new RowProjection(records, more.rows().form(), function, more)));
+        if (rows.isMapped()) {
+            return Optional.empty();
+        }
+        List<Computation> computations = new ArrayList<>();
+        return formOf(records, function, rows.columns().length, computations)
+                .map(form -> new RowProjection(records, form, function, computations));
+    }
+
+    /**
+     * Returns the layout of a function's results, and adds what must be computed for it. The fields of a composite key are computed one by one if there are branches: their paths would otherwise multiply, and so would the combinations of their inputs that a memo needs.
+     *
+     * @param columns the number of columns before all computations
+     */
+    private static Optional<RowForm> formOf(
+            RecordLoops records,
+            SerializableFunction<Object, Object> function,
+            int columns,
+            List<Computation> computations) {
+        RowForm copied = records.reads().of(function).part();
+        if (copied != null) {
+            return Optional.of(copied);
+        } else if (function instanceof PairOfFunctions fields
+                && FunctionReads.of(function).branches()) {
+            return formOf(records, untyped(fields.key()), columns, computations)
+                    .flatMap(first -> formOf(records, untyped(fields.value()), columns, computations)
+                            .map(rest -> RowForm.Struct.pair(first, rest)));
+        }
+        int next = columns
+                + computations.stream()
+                        .mapToInt(earlier -> earlier.columns().types().size())
+                        .sum();
+        Optional<ComputedColumns> computed = records.computed(function, next);
+        computed.ifPresent(more -> computations.add(new Computation(function, more)));
+        return computed.map(more -> more.rows().form());
+    }
+
+    @SuppressWarnings("unchecked") // it takes the same rows as the pair
+    private static SerializableFunction<Object, Object> untyped(SerializableFunction<?, ?> field) {
+        return (SerializableFunction<Object, Object>) field;
     }
 
     /**
@@ -69,26 +109,32 @@ public final class RowProjection {
                 ? Optional.empty()
                 : records.reads()
                         .copiedKeys(function, key)
-                        .map(form -> new RowProjection(records, form, function, null));
+                        .map(form -> new RowProjection(records, form, function, List.of()));
     }
 
     /** Returns the layout of the results if the function only rearranges columns; otherwise null. */
     @Nullable
     RowForm copiedForm() {
-        return computed == null ? form : null;
+        return computations.isEmpty() ? form : null;
+    }
+
+    /** Returns the number of functions that it evaluates separately. */
+    int functions() {
+        return computations.size();
     }
 
     /** Returns whether it computes an object such as a string for each row. */
     public boolean makesObjects() {
-        return computed != null && !computed.areNumbers();
+        return !computations.stream()
+                .allMatch(computation -> computation.columns().areNumbers());
     }
 
     /** Returns the function's result for the row at a position. */
     public Object make(ColumnRows rows, int place) throws Exception {
-        assembler = assembler == null ? (computed == null ? records.on(form) : records).assembler() : assembler;
+        assembler = assembler == null ? (computations.isEmpty() ? records.on(form) : records).assembler() : assembler;
         assembler.preload(rows.columns());
         Object made = assembler.make(rows.columns(), place);
-        return computed == null ? made : function.apply(made);
+        return computations.isEmpty() ? made : function.apply(made);
     }
 
     /**
@@ -99,13 +145,22 @@ public final class RowProjection {
             projection = projectionInto(into);
         }
         Vector[] columns = rows.columns();
-        if (computed != null) {
-            evaluator = evaluator == null ? new FunctionEvaluator(records, function, computed) : evaluator;
-            columns = evaluator.evaluate(columns, rows.end(), positions, count, true);
+        for (FunctionEvaluator evaluator : evaluators()) {
+            columns = columns == null ? null : evaluator.evaluate(columns, rows.end(), positions, count, true);
         }
         boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);
         return isTaken;
+    }
+
+    private List<FunctionEvaluator> evaluators() {
+        if (evaluators == null) {
+            evaluators = new ArrayList<>();
+            for (Computation computation : computations) {
+                evaluators.add(new FunctionEvaluator(records, computation.function(), computation.columns()));
+            }
+        }
+        return evaluators;
     }
 
     /** Works like {@link #project}, but leaves keys with objects that a copy may change to a {@code BatchBuilder}. */

@@ -118,7 +118,7 @@ public abstract sealed class StepSink implements ColumnSink {
         given = function == null ? rows : null;
         boolean hasLoop = RowWork.ofSteps(after).identity().isPresent();
         if (!hasLoop && condition != null) {
-            computing = ComputedStep.of(columns, CollapsedSteps.of(List.of(step)), false)
+            computing = ComputedStep.of(columns, CollapsedSteps.of(List.of(step)), false, false)
                     .orElse(null);
         }
         takesSingleRows |= !hasLoop && !columns.steps().isEmpty();
@@ -133,7 +133,8 @@ public abstract sealed class StepSink implements ColumnSink {
         List<RowWork.Step> steps = new ArrayList<>(List.of(step));
         afterComputing = next;
         computing = storesResults
-                ? ComputedStep.of(columns, function, encodesStrings()).orElse(null)
+                ? ComputedStep.of(columns, function, encodesStrings(), rejectsNull(next))
+                        .orElse(null)
                 : null;
         while (computing == null
                 && steps.size() < CollapsedSteps.MAX_STEPS
@@ -141,13 +142,27 @@ public abstract sealed class StepSink implements ColumnSink {
             steps.add(later.step);
             afterComputing = later.next;
             if (storesResults && later instanceof Mapping) {
-                computing = ComputedStep.of(columns, CollapsedSteps.of(steps), encodesStrings())
+                computing = ComputedStep.of(columns, CollapsedSteps.of(steps), encodesStrings(), false)
                         .orElse(null);
             }
         }
         if (afterComputing instanceof ExpandingSink flatMap) {
             expanding =
                     flatMap.with(CollapsedSteps.before(steps, flatMap.expansion()), chain(steps, flatMap.calling()));
+        }
+    }
+
+    /** Returns whether a sink begins with a pure filter such as {@code Objects::nonNull}. */
+    @SuppressWarnings("NullAway") // rows may be null
+    private static boolean rejectsNull(ColumnSink sink) {
+        if (!(sink instanceof Filtering filter)
+                || !FunctionReads.of(filter.condition).isPure()) {
+            return false;
+        }
+        try {
+            return !filter.condition.test(null);
+        } catch (Exception | AssertionError e) {
+            return false; // it fails again if a row is null
         }
     }
 

@@ -16,6 +16,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +97,40 @@ class ColumnarKeysTest {
                         .partitionBy("shop")
                         .saveRecords(Sale.class))
                 .hasMessageContaining("a row must be a record, not null");
+    }
+
+    private static @Nullable Sale corrected(Sale sale) {
+        if (sale.id() % 7 == 0) {
+            return null;
+        }
+        return sale.isPaid() ? sale : new Sale(sale.id(), sale.shop(), sale.day(), true, 2);
+    }
+
+    @Test
+    void theNullResultsOfAMapAreDroppedOnlyByAFilterThatRejectsThem() {
+        String output = directory.resolve("corrected").toString();
+        Dataset<Sale> corrected = sales.map(ColumnarKeysTest::corrected);
+        corrected.filter(Objects::nonNull).writeCsv(output).saveRecords(Sale.class);
+
+        assertThat(cluster.session()
+                        .csv(output)
+                        .records(Sale.class)
+                        .sortBy(Sale::id)
+                        .collect())
+                .isEqualTo(expected.stream()
+                        .map(ColumnarKeysTest::corrected)
+                        .filter(Objects::nonNull)
+                        .toList());
+        assertThat(corrected
+                        .filter(sale -> sale == null || sale.id() < 0)
+                        .keyBy(sale -> sale == null)
+                        .countByKey())
+                .isEqualTo(Map.of(true, (ROWS + 6L) / 7));
+        assertThatThrownBy(() -> corrected
+                        .filter(sale -> sale.id() > 0)
+                        .keyBy(Sale::shop)
+                        .countByKey())
+                .hasRootCauseInstanceOf(NullPointerException.class);
     }
 
     @Test

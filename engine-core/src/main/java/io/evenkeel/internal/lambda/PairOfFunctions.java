@@ -1,0 +1,11 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.function.SerializableFunction;
+
+/** A function that returns the pair of the results of two others for the same argument. */
+public interface PairOfFunctions {
+
+    SerializableFunction<?, ?> key();
+
+    SerializableFunction<?, ?> value();
+}
