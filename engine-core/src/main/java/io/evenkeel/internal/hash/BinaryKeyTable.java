@@ -33,11 +33,7 @@ final class BinaryKeyTable extends GroupByHash {
 
     /** @param normalises false to compare floating-point numbers by their bits */
     BinaryKeyTable(RowType type, boolean normalises, SpareArrays arrays) {
-        this(type, normalises, new PackedKeys(type.columns(), arrays), arrays);
-    }
-
-    private BinaryKeyTable(RowType type, boolean normalises, PackedKeys packed, SpareArrays arrays) {
-        this(type, packed, arrays);
+        this(type, new PackedKeys(type.columns(), arrays), arrays);
         List<RowType> leaves = new ArrayList<>();
         addLeaves(type, leaves);
         for (int column = 0; column < words.length; column++) {
@@ -71,17 +67,19 @@ final class BinaryKeyTable extends GroupByHash {
     @Override
     public GroupByHash cleared() {
         packed.clear();
-        releaseValues();
-        return new BinaryKeyTable(type, Arrays.stream(floating).anyMatch(Objects::nonNull), packed, arrays);
+        BinaryKeyTable empty = new BinaryKeyTable(type, packed, arrays);
+        for (int column = 0; column < words.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            empty.values[column] = distinct == null ? null : distinct.cleared();
+            empty.floating[column] = numbers == null ? null : new FloatingColumn(numbers.isFloat);
+        }
+        return empty;
     }
 
     @Override
     public void release() {
         packed.release();
-        releaseValues();
-    }
-
-    private void releaseValues() {
         for (DistinctValues distinct : values) {
             if (distinct != null) {
                 distinct.release();

@@ -45,6 +45,11 @@ final class DictionaryKeyTable extends GroupByHash {
     }
 
     @Override
+    public GroupByHash cleared() {
+        return new DictionaryKeyTable(type, values.cleared(), arrays);
+    }
+
+    @Override
     public void release() {
         values.release();
     }

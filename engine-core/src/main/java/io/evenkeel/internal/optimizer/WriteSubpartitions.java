@@ -7,15 +7,17 @@ import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
+import io.evenkeel.internal.plan.MergeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
-import io.evenkeel.internal.shuffle.ShuffleSettings;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Lets map tasks write each partition of a hash shuffle as several ranges of hashes, which the reducer processes in turn. Its hash tables then fit into the CPU cache and are garbage before they are promoted, as with more reducers, but no dataset or output changes its partitions. This is the radix partitioning of DuckDB's joins and aggregations, in the pass that the shuffle makes anyway.
@@ -44,10 +46,9 @@ public final class WriteSubpartitions {
         return new WriteSubpartitions(1);
     }
 
-    /** Returns the rule as the settings enable it. The hash writer would create a file for each subpartition. */
+    /** Returns the rule as the settings enable it. */
     public static WriteSubpartitions of(Configuration configuration) {
         return OptimizerSettings.from(configuration).isEnabled(RuleName.WRITE_SUBPARTITIONS)
-                        && configuration.get(ShuffleSettings.MANAGER) != ShuffleSettings.Manager.HASH
                 ? new WriteSubpartitions(configuration.get(OptimizerSettings.SUBPARTITIONS))
                 : off();
     }
@@ -55,11 +56,18 @@ public final class WriteSubpartitions {
     /** Decides for the shuffles of a job that no earlier job had. A JDBC ledger expects the orders of earlier releases. */
     public void plan(List<PlanNode> nodes, PartitionVisibility sight) {
         long bySize = configured == 0 ? fileBytes(nodes) / FILE_BYTES : 0;
+        Set<PlanNode> joinedInPlace = new HashSet<>();
+        for (PlanNode node : nodes) {
+            if (node instanceof MergeNode
+                    && ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.AnyJoin) {
+                joinedInPlace.addAll(node.inputs());
+            }
+        }
         for (PlanNode node : nodes) {
             if (node instanceof ReduceNode reduce) {
                 int inAll =
                         (int) Math.min(MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
-                int count = sight == PartitionVisibility.NUMBERS || !gains(reduce)
+                int count = sight == PartitionVisibility.NUMBERS || !gains(reduce, joinedInPlace.contains(reduce))
                         ? 1
                         : Math.max(1, inAll / reduce.partitions());
                 reduce.exchanges().forEach(exchange -> decided.putIfAbsent(exchange.shuffle(), count));
@@ -77,10 +85,11 @@ public final class WriteSubpartitions {
         return bytes;
     }
 
-    private static boolean gains(ReduceNode reduce) {
+    private static boolean gains(ReduceNode reduce, boolean isJoinedInPlace) {
         ReduceOperator operator = reduce.operator();
         boolean hashesKeys = operator instanceof ReduceOperator.Aggregate
                 || operator instanceof ReduceOperator.AnyJoin
+                || (operator instanceof ReduceOperator.Pairs && isJoinedInPlace)
                 || operator instanceof ReduceOperator.Group
                 || operator instanceof ReduceOperator.Cogroup
                 || (operator instanceof ReduceOperator.Window window

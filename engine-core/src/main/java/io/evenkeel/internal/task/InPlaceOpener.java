@@ -3,7 +3,6 @@ package io.evenkeel.internal.task;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.aggregate.AggregatedRows;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
-import io.evenkeel.internal.exec.exchange.LocalShuffle;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -13,9 +12,9 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Opens reduce-side operators on input that is already partitioned by key. Confined to the task's thread. */
 record InPlaceOpener(List<InputPartition> parts, List<KeyedSide> sides, ReduceInputs inputs)
@@ -86,24 +85,30 @@ record InPlaceOpener(List<InputPartition> parts, List<KeyedSide> sides, ReduceIn
     }
 
     private Records<Object> asShuffled(ReduceOperator operator) throws Exception {
-        List<LocalShuffle> kept = new ArrayList<>();
         try {
             for (int side = 0; side < sides.size(); side++) {
-                if (parts.get(side) instanceof ShuffledPairs pairs && takesPairsUnchanged(sides.get(side))) {
-                    inputs.addAll(pairs.shuffle().get());
+                ReduceInputs shuffled = shuffled(side);
+                if (shuffled != null) {
+                    inputs.addAll(shuffled);
                     continue;
                 }
-                LocalShuffle buffer = new LocalShuffle(inputs.spills(), inputs.codecs());
-                kept.add(buffer);
+                ReduceInputs other = operator instanceof ReduceOperator.AnyJoin ? shuffled(1 - side) : null;
                 try (Records<Object> rows = parts.get(side).open()) {
-                    inputs.add(rows, sides.get(side).key(), sides.get(side).value(), buffer);
+                    inputs.add(rows, sides.get(side).key(), sides.get(side).value(), other);
                 }
             }
             return ReduceOpener.open(operator, inputs);
         } catch (Throwable e) {
-            kept.forEach(side -> Closing.after(e, side));
+            Closing.after(e, inputs::closeBuffers);
             throw e;
         }
+    }
+
+    /** Returns a side that can be read directly from a shuffle; otherwise null. */
+    private @Nullable ReduceInputs shuffled(int side) {
+        return parts.get(side) instanceof ShuffledPairs pairs && takesPairsUnchanged(sides.get(side))
+                ? pairs.shuffle().get()
+                : null;
     }
 
     private static boolean takesPairsUnchanged(KeyedSide side) {

@@ -103,6 +103,12 @@ public final class Dictionary {
         return new Dictionary(codec, 2, 0, UNACCOUNTED_BYTES);
     }
 
+    /** Returns an empty dictionary for values that repeat, with room for slightly more than this one has. */
+    Dictionary emptyOfSameSize() {
+        int length = (int) Math.min(bytes.length, offsets[size] * 9L / 8);
+        return new Dictionary(codec, Math.min(offsets.length - 2, size + size / 8), length, UNACCOUNTED_BYTES);
+    }
+
     /** Returns an empty flat dictionary with room for a number of entries and bytes. */
     public static Dictionary flat(@Nullable Codec<Object> codec, int entries, int length) {
         return new Dictionary(codec, entries, length, 0);

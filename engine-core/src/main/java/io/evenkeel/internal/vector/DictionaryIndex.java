@@ -58,6 +58,15 @@ final class DictionaryIndex {
         slots = arrays.resize(slots, 0);
     }
 
+    /** Returns the index of an empty dictionary, which takes over the slots. This index must not be used any more. */
+    DictionaryIndex movedTo(Dictionary empty) {
+        DictionaryIndex moved = new DictionaryIndex(empty, arrays);
+        Arrays.fill(slots, 0);
+        moved.slots = slots;
+        slots = new long[0];
+        return moved;
+    }
+
     /** Returns an index for lookups on another thread. Nothing may be added to either afterwards. */
     DictionaryIndex view() {
         DictionaryIndex view = new DictionaryIndex(dictionary, SpareArrays.NONE);

@@ -48,6 +48,17 @@ public final class DistinctValues {
         this.index = shared.index.view();
     }
 
+    private DistinctValues(Dictionary dictionary, DictionaryIndex index) {
+        this.dictionary = dictionary;
+        this.index = index;
+    }
+
+    /** Works like {@link #release}, and returns an empty set that takes about as many values without growing. */
+    public DistinctValues cleared() {
+        Dictionary empty = dictionary.emptyOfSameSize();
+        return new DistinctValues(empty, index.movedTo(empty));
+    }
+
     /** Returns how many distinct values to expect in n rows that are drawn from k values: k (1 - e^(-n/k)). */
     public static double expected(long rows, double values) {
         return -values * Math.expm1(-(double) rows / values);

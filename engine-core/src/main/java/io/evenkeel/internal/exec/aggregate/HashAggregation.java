@@ -102,6 +102,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** The rest of its input if that is merged by range. */
     private final Deque<ReduceInputs> ranges = new ArrayDeque<>();
 
+    /** The table keeps its size for a range that is not much smaller than this. */
+    private long lastRangeBytes;
+
     private boolean gainsFromPartitions;
     private int rowsUntilCheck;
     private boolean isColumnar;
@@ -283,6 +286,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
+        lastRangeBytes = range.bytes();
         try (BatchSource pairs = range.batches(0)) {
             merge(pairs, () -> range.estimatedRows(0), range.heldBytes() / 2);
         }
@@ -423,7 +427,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Moves on to a table that has groups left, and returns false at the end. Throws what the combiner throws. */
     private boolean hasGroups() throws Exception {
         while (nextGroup == table.size()) {
-            clear(false);
+            ReduceInputs range = ranges.peek();
+            clear(range != null && spilled.isEmpty() && range.bytes() >= lastRangeBytes / 2);
             BatchSource partition = spilled.nextPartition();
             maxGroups = partition == null ? Integer.MAX_VALUE : spilled.maxGroups();
             partition = partition == null ? nextBuffered() : partition;

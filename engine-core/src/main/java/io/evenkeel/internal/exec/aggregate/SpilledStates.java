@@ -51,6 +51,11 @@ final class SpilledStates implements Closeable {
         return !open.files.isEmpty();
     }
 
+    /** Returns true only if no partition is left to read. */
+    boolean isEmpty() {
+        return levels.isEmpty() && !isWriting();
+    }
+
     void add(Batch pairs) throws IOException {
         if (open.lastType == null || !matcher.matches(open.lastType, pairs.rowType())) {
             finishFile();

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.exchange;
 
+import io.evenkeel.error.Cleanup;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.CodecRegistry;
@@ -15,6 +16,7 @@ import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.stats.TaskMetrics;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,15 +55,24 @@ public final class ReduceInputs {
             @Nullable Hot hot,
             @Nullable Subpartitions subpartitions) {}
 
-    /** An input that consists of whole subpartitions, which are the reducers of the statuses and the share. */
-    private record Subpartitions(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
+    /** The subpartitions from {@code first} up to {@code end}, of which a shuffle has {@code total}. */
+    private record KeyRange(int first, int end, int total) {
 
-        boolean hasSameKeysAs(Subpartitions other) {
-            return share.equals(other.share)
-                    && statuses.get(0).sizes().reducers()
-                            == other.statuses.get(0).sizes().reducers();
+        static final KeyRange ALL = new KeyRange(0, 1, 1);
+
+        @Override // hand-written, because the generated ones take long to bootstrap
+        public boolean equals(@Nullable Object other) {
+            return other instanceof KeyRange that && first == that.first && end == that.end && total == that.total;
+        }
+
+        @Override
+        public int hashCode() {
+            return first;
         }
     }
+
+    /** The keys of an input that consists of whole subpartitions, and the input with only some of those. */
+    private record Subpartitions(KeyRange keys, Function<KeyRange, Input> part) {}
 
     /** The two halves of {@link Input#batches}. Any thread may call the decoder. */
     private record Hot(ReadAhead readAhead, Supplier<ChunkReader> chunks, Function<ChunkReader, BatchSource> decoder) {
@@ -78,6 +89,7 @@ public final class ReduceInputs {
     private final SpillContext spills;
     private final long operatorBytes;
     private final List<Input> inputs = new ArrayList<>();
+    private final List<LocalShuffle> buffers = new ArrayList<>();
     private boolean ordersGroupsByPartitionHash;
 
     /** Creates the inputs of an operator that should take at most {@code operatorBytes} of the task's memory. */
@@ -116,6 +128,11 @@ public final class ReduceInputs {
     /** Adds a share of a shuffle, which is read ahead if it is hot and {@code readAhead} is not null. */
     public void add(
             List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share, @Nullable ReadAhead readAhead) {
+        inputs.add(input(statuses, shuffle, share, readAhead));
+    }
+
+    private Input input(
+            List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share, @Nullable ReadAhead readAhead) {
         int factor = statuses.isEmpty() ? 1 : statuses.get(0).subpartitions();
         List<MapStatus> stored = factor == 1
                 ? statuses
@@ -132,32 +149,34 @@ public final class ReduceInputs {
                         && readAhead.applies(bytes(statuses, share), meanBytes(statuses, share))
                 ? new Hot(readAhead, chunks, decoder)
                 : null;
-        inputs.add(new Input(
-                () -> decoder.apply(chunks.get()),
-                layouts,
-                () -> bytes(statuses, share),
-                hot,
-                factor > 1 && share.isWhole() && hot == null ? new Subpartitions(stored, shuffle, storedShare) : null));
+        Subpartitions subpartitions = factor > 1 && share.isWhole() && hot == null
+                ? new Subpartitions(
+                        new KeyRange(
+                                storedShare.first(),
+                                storedShare.end(),
+                                stored.get(0).sizes().reducers()),
+                        keys -> input(stored, shuffle, new ShufflePartitionSpec(keys.first(), keys.end(), 0, 1), null))
+                : null;
+        return new Input(() -> decoder.apply(chunks.get()), layouts, () -> bytes(statuses, share), hot, subpartitions);
     }
 
     /**
      * Returns views with the same types, each of which has all rows of some keys, in the order of the hashes that assign the partitions. An operator that processes them in turn has smaller hash tables. Inputs without common subpartitions have one view, which is this object.
      */
     public List<ReduceInputs> byKeyRange() {
-        Subpartitions first = inputs.get(0).subpartitions();
-        if (first == null
-                || !inputs.stream()
-                        .map(Input::subpartitions)
-                        .allMatch(other -> other != null && other.hasSameKeysAs(first))) {
+        KeyRange all = keysOf(inputs.get(0));
+        if (all.total() == 1 || !inputs.stream().allMatch(input -> keysOf(input).equals(all))) {
             return List.of(this);
         }
         List<ReduceInputs> ranges = new ArrayList<>();
-        for (int from = first.share().first(), end = from + 1;
-                end <= first.share().end();
-                end++) {
-            ReduceInputs range = ofSubpartitions(from, end);
-            if (end == first.share().end()
-                    || range.bytes() >= Math.min(MIN_RANGE_BYTES, operatorBytes / MIN_RANGES_IN_MEMORY)) {
+        for (int from = all.first(), end = from + 1; end <= all.end(); end++) {
+            ReduceInputs range = emptyView();
+            for (Input input : inputs) {
+                range.inputs.add(Objects.requireNonNull(input.subpartitions())
+                        .part()
+                        .apply(new KeyRange(from, end, all.total())));
+            }
+            if (end == all.end() || range.bytes() >= Math.min(MIN_RANGE_BYTES, operatorBytes / MIN_RANGES_IN_MEMORY)) {
                 ranges.add(range);
                 from = end;
             }
@@ -165,13 +184,10 @@ public final class ReduceInputs {
         return ranges;
     }
 
-    private ReduceInputs ofSubpartitions(int first, int end) {
-        ReduceInputs view = emptyView();
-        for (Input input : inputs) {
-            Subpartitions all = Objects.requireNonNull(input.subpartitions());
-            view.add(all.statuses(), all.shuffle(), new ShufflePartitionSpec(first, end, 0, 1));
-        }
-        return view;
+    private static KeyRange keysOf(Input input) {
+        return input.subpartitions() == null
+                ? KeyRange.ALL
+                : input.subpartitions().keys();
     }
 
     /** Returns the approximate serialised size of all inputs. */
@@ -204,21 +220,42 @@ public final class ReduceInputs {
         inputs.addAll(others.inputs);
     }
 
-    /** Adds co-partitioned rows. They are read into a buffer now; closing the input's batches closes the buffer. */
+    /**
+     * Adds co-partitioned rows. They are read into a buffer now, which {@link #closeBuffers} or closing the input's batches frees.
+     *
+     * @param like null, or the other side of a join, whose subpartitions the rows then get
+     */
     public void add(
             Records<Object> rows,
             SerializableFunction<Object, Object> key,
             SerializableFunction<Object, Object> value,
-            LocalShuffle buffer)
+            @Nullable ReduceInputs like)
             throws Exception {
-        PartitionFunction single = PartitionFunction.of(new PartitionRule.ByHash(1), 0, codecs());
+        KeyRange keys = like == null ? KeyRange.ALL : keysOf(like.inputs.get(0));
+        LocalShuffle buffer = new LocalShuffle(spills, codecs(), keys.first(), keys.end());
+        buffers.add(buffer);
+        PartitionFunction function = PartitionFunction.of(new PartitionRule.ByHash(keys.total()), 0, codecs());
         ExchangeWriter writer =
-                new ExchangeWriter(single, buffer, KeyTracker.none(), codecs(), spills.memory(), operatorBytes / 2);
+                new ExchangeWriter(function, buffer, KeyTracker.none(), codecs(), spills.memory(), operatorBytes / 2);
         try (PartitionedOutput output = new PartitionedOutput(key, value, writer)) {
             rows.forEachRemaining(output);
             output.finish();
         }
-        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes, null, null));
+        inputs.add(input(buffer, keys));
+    }
+
+    private static Input input(LocalShuffle buffer, KeyRange keys) {
+        return new Input(
+                () -> buffer.read(keys.first(), keys.end()),
+                buffer.layouts(),
+                () -> buffer.bytes(keys.first(), keys.end()),
+                null,
+                new Subpartitions(keys, part -> input(buffer, part)));
+    }
+
+    /** Frees the co-partitioned rows that have not been read. Idempotent. */
+    public void closeBuffers() throws IOException {
+        Cleanup.closeAll(buffers);
     }
 
     /** Returns a view of one input, whose key type does not depend on the others. */

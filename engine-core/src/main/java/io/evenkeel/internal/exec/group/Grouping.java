@@ -44,11 +44,21 @@ final class Grouping implements Closeable {
      * @param inputBytes a lower estimate of the size of the pairs; above the limit they are sorted from the start
      */
     Grouping(SpillContext context, GroupSchema schema, long maxTableBytes, long inputBytes) {
+        this(context, schema, maxTableBytes, inputBytes, null);
+    }
+
+    /** @param before a grouping of about as many keys that has been read, whose hash table this one takes over; or null */
+    Grouping(SpillContext context, GroupSchema schema, long maxTableBytes, long inputBytes, @Nullable Grouping before) {
         this.context = context;
         this.schema = schema;
         this.maxTableBytes = maxTableBytes;
         this.memory = context.memory().lease(new Unspillable("table of groups"));
-        this.table = inputBytes > maxTableBytes ? null : new HashGroups(context, schema);
+        if (inputBytes <= maxTableBytes) {
+            HashGroups reused = before == null ? null : before.table;
+            this.table = reused == null
+                    ? new HashGroups(context, schema)
+                    : new HashGroups(context, schema, reused.clearedTable());
+        }
         this.sorted = new SortedSides(context, schema);
         this.hotKeys = new HotKeyLists(context, schema);
     }

@@ -22,6 +22,7 @@ final class GroupsByRange implements GroupCursor {
     private final Iterator<ReduceInputs> ranges;
     private @Nullable Grouping grouping;
     private GroupCursor groups;
+    private long lastBytes;
 
     /** Reads the first range. The pairs of each range and input pass through {@code observer}. */
     GroupsByRange(ReduceInputs inputs, GroupSchema schema, UnaryOperator<BatchSource> observer) throws IOException {
@@ -47,9 +48,15 @@ final class GroupsByRange implements GroupCursor {
     }
 
     private GroupCursor group(ReduceInputs range, long bytes, IntFunction<BatchSource> sides) throws IOException {
-        Grouping next = new Grouping(range.spills(), schema, range.heldBytes(), bytes);
+        Grouping before = grouping;
+        Grouping next =
+                new Grouping(range.spills(), schema, range.heldBytes(), bytes, bytes >= lastBytes / 2 ? before : null);
         grouping = next;
+        lastBytes = bytes;
         try {
+            if (before != null) {
+                before.close();
+            }
             for (int side = 0; side < schema.sides(); side++) {
                 try (BatchSource pairs = sides.apply(side)) {
                     next.addAll(side, pairs);
@@ -68,7 +75,6 @@ final class GroupsByRange implements GroupCursor {
             if (!ranges.hasNext()) {
                 return false;
             }
-            close();
             groups = group(ranges.next());
         }
         return true;

@@ -40,9 +40,14 @@ final class HashGroups implements GroupCursor {
     private int decodedTo;
 
     HashGroups(SpillContext context, GroupSchema schema) {
+        this(context, schema, GroupByHash.of(schema.keyType(), context.memory().spareArrays()));
+    }
+
+    /** @param table an empty one for the keys */
+    HashGroups(SpillContext context, GroupSchema schema, GroupByHash table) {
         this.memory = context.memory();
         this.schema = schema;
-        this.table = GroupByHash.of(schema.keyType(), memory.spareArrays());
+        this.table = table;
         this.keys = new Batch(schema.keyType());
         this.sides = schema.values().stream()
                 .map(decoder -> new GroupedValues(context, decoder))
@@ -168,6 +173,11 @@ final class HashGroups implements GroupCursor {
     @Override
     public ValueList values(int side) {
         return sides[side].of(rank);
+    }
+
+    /** Ends the use of the groups, and returns an empty table that has room for about as many keys. */
+    GroupByHash clearedTable() {
+        return table.cleared();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class HashJoin implements BatchSource {
     /** The {@linkplain ReduceInputs#byKeyRange ranges of keys} that have not been started. */
     private final Deque<Partition> ranges = new ArrayDeque<>();
 
+    private Closeable unreadRanges = () -> {};
     private @Nullable BatchSource probe;
     private @Nullable NestedLoop nestedLoop;
 
@@ -102,6 +104,7 @@ public final class HashJoin implements BatchSource {
                 inputs.heldBytes(),
                 inputs.context()::checkCancelled);
         join.ranges.addAll(ranges.subList(1, ranges.size()));
+        join.unreadRanges = inputs::closeBuffers;
         return join;
     }
 
@@ -257,6 +260,7 @@ public final class HashJoin implements BatchSource {
         Cleanup cleanup = new Cleanup();
         cleanup.run(memory::close);
         cleanup.run(this::closeInputs);
+        cleanup.run(unreadRanges::close);
         spills.forEach(spill -> cleanup.run(spill::close));
         spills.clear();
         cleanup.throwFailure();

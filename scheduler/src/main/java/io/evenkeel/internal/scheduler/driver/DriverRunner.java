@@ -46,6 +46,7 @@ import io.evenkeel.internal.scheduler.job.StageExplanation;
 import io.evenkeel.internal.scheduler.task.PoolSettings;
 import io.evenkeel.internal.scheduler.task.SchedulerEvent;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
+import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.sketch.SketchSettings;
 import io.evenkeel.internal.storage.CachedSize;
@@ -122,12 +123,14 @@ public abstract class DriverRunner implements PlanRunner {
     }
 
     private StagePlanner newPlanner() {
+        // The hash writer would create a file for each subpartition.
+        boolean hasFilePerReducer = configuration.get(ShuffleSettings.MANAGER) == ShuffleSettings.Manager.HASH;
         return new StagePlanner(
                 codecs,
                 usesAuxiliaryStages,
                 ExternalCache.NOTHING,
                 CoalesceScans.of(configuration, this::slots),
-                WriteSubpartitions.of(configuration));
+                hasFilePerReducer ? WriteSubpartitions.off() : WriteSubpartitions.of(configuration));
     }
 
     /** Starts the first executors, and has them ended with the JVM. */

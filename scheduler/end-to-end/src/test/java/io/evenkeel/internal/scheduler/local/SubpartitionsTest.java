@@ -13,8 +13,8 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.sort.Ordering;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,8 +116,8 @@ final class SubpartitionsTest {
     @Test
     void statesAreMergedInTheOrderOfTheMaps() {
         check(
-                session -> byKey(ids(session, 0, ROWS).mapValues(id -> id + ",").reduceByKey(String::concat)),
-                expected(values -> values.stream().map(id -> id + ",").collect(Collectors.joining())));
+                session -> byKey(ids(session, 0, ROWS).reduceByKey((earlier, later) -> later)),
+                expected(values -> values.get(values.size() - 1)));
     }
 
     @Test
@@ -132,19 +132,22 @@ final class SubpartitionsTest {
                         .collect(Collectors.toSet()));
     }
 
+    /** Adds the rows of a full outer join for an id, whose key is null for every hundredth. */
+    private static void addJoined(long id, boolean isLeft, boolean isRight, List<String> rows) {
+        if (isLeft && isRight && id % 100 != 0) {
+            rows.add(id + "=" + id);
+        } else {
+            rows.addAll(isLeft ? List.of(id + "=null") : List.of());
+            rows.addAll(isRight ? List.of("null=" + id) : List.of());
+        }
+    }
+
     @Test
     @SuppressWarnings("NullAway") // keys and unmatched sides are null
     void anOuterJoinKeepsUnmatchedRowsAndNullKeys() {
         List<String> expected = new ArrayList<>();
         for (long id = 0; id < ROWS * 3 / 2; id++) {
-            boolean isLeft = id < ROWS;
-            boolean isRight = id >= ROWS / 2;
-            if (isLeft && isRight && id % 100 != 0) {
-                expected.add(id + "=" + id);
-            } else {
-                expected.addAll(isLeft ? List.of(id + "=null") : List.of());
-                expected.addAll(isRight ? List.of("null=" + id) : List.of());
-            }
+            addJoined(id, id < ROWS, id >= ROWS / 2, expected);
         }
         expected.sort(null);
 
@@ -159,6 +162,48 @@ final class SubpartitionsTest {
                         .sorted()
                         .toList(),
                 expected);
+    }
+
+    /** Its right side is partitioned by an aggregation, and has a null key. */
+    @SuppressWarnings("NullAway") // keys and unmatched sides are null
+    private static Dataset<String> joinedInPlace(EngineSession session) {
+        KeyedDataset<String, Long> left = session.range(0, ROWS).keyBy(id -> "order number " + id);
+        KeyedDataset<String, Long> right = session.range(ROWS - 20_000, ROWS + 20_000)
+                .keyBy(id -> id % 100 == 0 ? null : "order number " + id)
+                .reduceByKey(Math::min);
+        return left.fullOuterJoin(right).values().map(both -> both.left() + "=" + both.right());
+    }
+
+    @Test
+    void aJoinInPlaceDividesItsLocalSideLikeItsShuffledOne() {
+        List<String> expected = new ArrayList<>();
+        for (long id = 0; id < ROWS + 20_000; id++) {
+            addJoined(id, id < ROWS, id == ROWS - 20_000 || (id > ROWS - 20_000 && id % 100 != 0), expected);
+        }
+        try (TestCluster cluster = cluster(SMALL, 32)) {
+            Dataset<String> joined = joinedInPlace(cluster.session());
+
+            assertThat(joined.explain()).contains("in place");
+            assertThat(joined.collect().stream()
+                            .sorted()
+                            .toList()
+                            .equals(expected.stream().sorted().toList()))
+                    .isTrue();
+            assertThat(joined.take(3)).hasSize(3); // leaks the unread subpartitions unless the join frees them
+        }
+    }
+
+    @Test
+    void anUpsertDoesNotSpill() {
+        check(
+                session -> session.range(0, ROWS)
+                        .keyBy(id -> "customer number " + id)
+                        .join(ids(session, 0, ROWS).reduceByKey(Math::min))
+                        .values()
+                        .map(both -> both.left() + both.right())
+                        .reduce(Long::sum)
+                        .orElseThrow(),
+                KEYS * (KEYS - 1));
     }
 
     private static List<List<String>> keysByPartition(TestCluster cluster) {
@@ -232,22 +277,41 @@ final class SubpartitionsTest {
     }
 
     @Test
-    void aReduceFunctionThatFailsInALaterSubpartitionFailsTheJob() {
+    void aReduceFunctionThatFailsInAnySubpartitionIsTheCause() {
         try (TestCluster cluster = cluster(SMALL, 32)) {
-            // The two rows of a key come from different map tasks.
-            Dataset<Pair<Long, Long>> sums = cluster.session()
-                    .range(0, 2 * KEYS)
-                    .keyBy(id -> id % KEYS)
-                    .reduceByKey((one, other) -> {
-                        if (one % KEYS == 4_711) {
-                            throw new IOException("cannot add " + other);
-                        }
-                        return one + other;
-                    });
+            for (long bad : new long[] {4_711, 4_712, 4_713}) {
+                // The two rows of a key come from different map tasks.
+                Dataset<Pair<Long, Long>> sums = cluster.session()
+                        .range(0, 2 * KEYS)
+                        .keyBy(id -> id % KEYS)
+                        .reduceByKey((one, other) -> {
+                            if (one == bad) {
+                                throw new SQLException("cannot add " + other);
+                            }
+                            return one + other;
+                        });
 
-            assertThatThrownBy(sums::collect)
-                    .hasMessageContaining("cannot add")
-                    .hasRootCauseInstanceOf(IOException.class);
+                assertThatThrownBy(sums::collect).hasCauseInstanceOf(SQLException.class);
+            }
+        }
+    }
+
+    @Test
+    void aLongStringIsMergedBeforeTheNextOperatorTakesTheMemory() {
+        try (TestCluster cluster = cluster(new ExecutorSize(1, 2, ByteSize.ofMib(300)), 16)) {
+            long length = cluster.session()
+                    .range(0, 300_000)
+                    .keyBy(id -> id % 5_000 == 0 ? 0 : id)
+                    .mapValues(id -> id % 5_000 == 0 ? "x".repeat(30_000) : "v")
+                    .reduceByKey(String::concat)
+                    .mapToPair(row ->
+                            Pair.of("key " + row.key(), (long) row.value().length()))
+                    .reduceByKey(Long::sum)
+                    .values()
+                    .reduce(Long::sum)
+                    .orElseThrow();
+
+            assertThat(length).isEqualTo(300_000 - 60 + 60 * 30_000);
         }
     }
 }
