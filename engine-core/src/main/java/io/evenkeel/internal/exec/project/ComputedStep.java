@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,7 @@ final class ComputedStep {
             RowFilter conditions,
             List<LongAccumulator> accumulators,
             boolean encodesStrings,
-            boolean dropsNull) {
+            BooleanSupplier dropsNull) {
         RowForm form = computed.rows().form();
         for (LongAccumulator accumulator : accumulators) {
             additions.add(
@@ -61,7 +62,7 @@ final class ComputedStep {
             form = form.parts().get(0);
         }
         boolean isCollapsed = form.valueType() == CollapsedSteps.Passed.class;
-        if ((isCollapsed || dropsNull) && form instanceof RowForm.OrNull nullable) {
+        if (form instanceof RowForm.OrNull nullable && (isCollapsed || dropsNull.getAsBoolean())) {
             this.presence = nullable.number();
             form = nullable.form();
         } else {
@@ -87,7 +88,10 @@ final class ComputedStep {
      * @param dropsNull whether the step may drop the results that are null
      */
     static Optional<ComputedStep> of(
-            ColumnRows rows, SerializableFunction<Object, Object> function, boolean encodesStrings, boolean dropsNull) {
+            ColumnRows rows,
+            SerializableFunction<Object, Object> function,
+            boolean encodesStrings,
+            BooleanSupplier dropsNull) {
         if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
         }

@@ -118,7 +118,7 @@ public abstract sealed class StepSink implements ColumnSink {
         given = function == null ? rows : null;
         boolean hasLoop = RowWork.ofSteps(after).identity().isPresent();
         if (!hasLoop && condition != null) {
-            computing = ComputedStep.of(columns, CollapsedSteps.of(List.of(step)), false, false)
+            computing = ComputedStep.of(columns, CollapsedSteps.of(List.of(step)), false, () -> false)
                     .orElse(null);
         }
         takesSingleRows |= !hasLoop && !columns.steps().isEmpty();
@@ -133,7 +133,7 @@ public abstract sealed class StepSink implements ColumnSink {
         List<RowWork.Step> steps = new ArrayList<>(List.of(step));
         afterComputing = next;
         computing = storesResults
-                ? ComputedStep.of(columns, function, encodesStrings(), rejectsNull(next))
+                ? ComputedStep.of(columns, function, encodesStrings(), () -> rejectsNull(next))
                         .orElse(null)
                 : null;
         while (computing == null
@@ -142,7 +142,7 @@ public abstract sealed class StepSink implements ColumnSink {
             steps.add(later.step);
             afterComputing = later.next;
             if (storesResults && later instanceof Mapping) {
-                computing = ComputedStep.of(columns, CollapsedSteps.of(steps), encodesStrings(), false)
+                computing = ComputedStep.of(columns, CollapsedSteps.of(steps), encodesStrings(), () -> false)
                         .orElse(null);
             }
         }
@@ -161,7 +161,7 @@ public abstract sealed class StepSink implements ColumnSink {
         }
         try {
             return !filter.condition.test(null);
-        } catch (Exception | AssertionError e) {
+        } catch (Exception | Error e) {
             return false; // it fails again if a row is null
         }
     }

@@ -148,14 +148,14 @@ final class PassedOnStringsTest {
     }
 
     @Test
-    void aRecordThatMayBeNullStaysInColumnsUnlessThereAreTwoToChooseFrom() throws Exception {
+    void aRecordThatMayBeNullStaysInColumns() throws Exception {
         assertThat(check(accounts(1), account -> Pair.of(1, account.id() % 5 == 0 ? null : swapped(account))))
                 .isEqualTo(ROWS);
         assertThat(check(
                         accounts(1),
                         account -> Pair.of(
                                 1, account.id() % 5 == 0 ? null : account.id() % 5 == 1 ? account : swapped(account))))
-                .isZero();
+                .isEqualTo(ROWS);
     }
 
     @Test

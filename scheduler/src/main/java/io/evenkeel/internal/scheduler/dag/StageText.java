@@ -43,6 +43,11 @@ public final class StageText {
                 int reducers = shuffle.spec().reducers();
                 text.append(reducers).append(reducers == 1 ? " reducer by " : " reducers by ");
                 text.append(writer.apply(shuffle.spec())).append('\n');
+                if (shuffle.rule().subpartitions() > 1) {
+                    text.append("    in ")
+                            .append(shuffle.rule().subpartitions())
+                            .append(" subpartitions for each reducer\n");
+                }
             }
         }
         return text.toString();

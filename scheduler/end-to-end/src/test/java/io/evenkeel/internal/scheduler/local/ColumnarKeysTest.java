@@ -131,6 +131,17 @@ class ColumnarKeysTest {
                         .keyBy(Sale::shop)
                         .countByKey())
                 .hasRootCauseInstanceOf(NullPointerException.class);
+        assertThat(sales.filter(sale -> sale.id() % 7 != 0)
+                        .map(ColumnarKeysTest::corrected)
+                        .filter(sale -> {
+                            if (sale == null) {
+                                throw new InternalError("no sale");
+                            }
+                            return true;
+                        })
+                        .keyBy(Sale::isPaid)
+                        .countByKey())
+                .isEqualTo(Map.of(true, ROWS - (ROWS + 6L) / 7));
     }
 
     @Test

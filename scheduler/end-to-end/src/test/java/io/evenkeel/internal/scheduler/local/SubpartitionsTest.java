@@ -183,7 +183,7 @@ final class SubpartitionsTest {
         try (TestCluster cluster = cluster(SMALL, 32)) {
             Dataset<String> joined = joinedInPlace(cluster.session());
 
-            assertThat(joined.explain()).contains("in place");
+            assertThat(joined.explain()).contains("in place", "in 32 subpartitions for each reducer");
             assertThat(joined.collect().stream()
                             .sorted()
                             .toList()
