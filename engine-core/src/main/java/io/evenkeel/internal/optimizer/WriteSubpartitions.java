@@ -30,7 +30,7 @@ public final class WriteSubpartitions {
     private static final long FILE_BYTES = 4 << 20;
 
     /** The limit for a whole shuffle. With more, its batches are too short. */
-    private static final int MAX_SUBPARTITIONS = 256;
+    private static final int MAX_SUBPARTITIONS = 128;
 
     /** The number for each partition: 1 turns the rule off, and 0 derives it from the input. */
     private final int configured;

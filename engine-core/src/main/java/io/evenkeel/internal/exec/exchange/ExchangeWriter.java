@@ -36,6 +36,10 @@ public final class ExchangeWriter implements Closeable {
     private static final long USUAL_BYTES = 1 << 22;
 
     private static final long BYTES_PER_REDUCER = 1 << 14;
+
+    /** Each column of a batch has a fixed cost, so wide rows need more for each reducer. */
+    private static final long BYTES_PER_COLUMN = 1 << 12;
+
     private static final long MAX_BYTES = 1 << 25;
 
     /** The buffer's memory is reserved in steps of at least this size; a buffer smaller than one step is not accounted for. */
@@ -45,7 +49,7 @@ public final class ExchangeWriter implements Closeable {
     private final ShuffleRecords shuffle;
     private KeyTracker tracker;
     private final MemoryLease memory;
-    private final long maxBytes;
+    private final long allowedBytes;
     private final PairBatchBuilder builder;
     private final BatchHasher hasher = new BatchHasher();
 
@@ -61,6 +65,7 @@ public final class ExchangeWriter implements Closeable {
     private @Nullable RowType bufferedType;
 
     private @Nullable PartitionBuffer buffer;
+    private long maxBytes;
 
     /** Creates a writer whose buffer takes at most {@code maxBytes}. */
     public ExchangeWriter(
@@ -74,8 +79,7 @@ public final class ExchangeWriter implements Closeable {
         this.shuffle = shuffle;
         this.tracker = tracker;
         this.memory = memory.lease(new Unspillable("exchange buffer"));
-        this.maxBytes = Math.min(
-                Math.min(maxBytes, MAX_BYTES), Math.max(USUAL_BYTES, function.partitions() * BYTES_PER_REDUCER));
+        this.allowedBytes = Math.min(maxBytes, MAX_BYTES);
         this.builder = new PairBatchBuilder(
                 function.comparesKeys() ? BatchBuilder.ofKeys(codecs) : BatchBuilder.ofValues(codecs),
                 BatchBuilder.ofValues(codecs));
@@ -224,6 +228,8 @@ public final class ExchangeWriter implements Closeable {
         }
         announce(layout(type));
         bufferedType = type;
+        long reducerBytes = Math.max(BYTES_PER_REDUCER, type.columns() * BYTES_PER_COLUMN);
+        maxBytes = Math.min(allowedBytes, Math.max(USUAL_BYTES, function.partitions() * reducerBytes));
         buffer = new PartitionBuffer(
                 type,
                 function.partitions(),

@@ -27,8 +27,8 @@ public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) im
             "evenkeel.optimizer.subpartitions",
             0,
             0,
-            256,
-            "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle. 0 derives it from the size of the input files. A shuffle has at most 256 in all.");
+            128,
+            "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle. 0 derives it from the size of the input files. A shuffle has at most 128 in all.");
 
     public static final Setting<Boolean> POISON_PRUNED_COLUMNS = Setting.flag(
             "evenkeel.optimizer.poisonPrunedColumns",
