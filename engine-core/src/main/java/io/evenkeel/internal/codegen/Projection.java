@@ -188,7 +188,10 @@ final class Projection {
                 shape, shape.components().stream().map(Projection::computed).toList());
     }
 
-    /** Returns the layout of the records of one class, or the {@code Row}, that a value is unless it is null; null for any other choice. */
+    /**
+     * Returns the layout of the records of one class, or the {@code Row}, that a value is unless it is null; null for
+     * any other choice.
+     */
     private @Nullable RowForm layoutOrNull(Value.Choice choice, Class<?> declared) {
         List<Value> others = choice.alternatives().stream()
                 .filter(value -> value != Value.Special.NULL)

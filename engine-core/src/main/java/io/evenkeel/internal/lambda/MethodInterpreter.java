@@ -282,7 +282,9 @@ final class MethodInterpreter extends Interpreter<Value> {
         return findings.path == null && type != String.class ? new Computed(type) : findings.captured(constant, type);
     }
 
-    /** Returns whether a class literal may be the class that {@link Row#get(String, Class)} converts a single value to. */
+    /**
+     * Returns whether a class literal may be the class that {@link Row#get(String, Class)} converts a single value to.
+     */
     private boolean mayNameColumnClass(Type literal) {
         return literal.getDescriptor().startsWith("Ljava/")
                 || literal.equals(Type.getType(Row.class))

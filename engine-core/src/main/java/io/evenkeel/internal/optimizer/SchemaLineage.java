@@ -37,7 +37,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Follows schemas from the sources of a plan through the operators that pass rows on unchanged, and on request through joins and functions. An instance serves one call. */
+/**
+ * Follows schemas from the sources of a plan through the operators that pass rows on unchanged, and on request through
+ * joins and functions. An instance serves one call.
+ */
 public final class SchemaLineage {
 
     /** Stands for the unknown schemas of the rows that a function returns, whose numbers may have any class and scale. */
@@ -46,7 +49,10 @@ public final class SchemaLineage {
     /** What has a schema besides the rows that are proven to be {@link Row}s. */
     private enum Scope {
         PROVEN,
-        /** Follow from bytecode. They give the columns of an output, but which rows are equal, as in set operations, must not depend on them. */
+        /**
+         * Follow from bytecode. They give the columns of an output, but which rows are equal, as in set operations,
+         * must not depend on them.
+         */
         DERIVED,
         PLACEHOLDERS,
         ROW_CLASSES

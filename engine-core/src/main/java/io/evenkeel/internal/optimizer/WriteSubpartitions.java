@@ -20,9 +20,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lets map tasks write each partition of a hash shuffle as several ranges of hashes, which the reducer processes in turn. Its hash tables then fit into the CPU cache and are garbage before they are promoted, as with more reducers, but no dataset or output changes its partitions. This is the radix partitioning of DuckDB's joins and aggregations, in the pass that the shuffle makes anyway.
+ * Lets map tasks write each partition of a hash shuffle as several ranges of hashes, which the reducer processes in
+ * turn. Its hash tables then need little memory and are garbage before they are promoted, as with more reducers,
+ * but no dataset or output changes its partitions. This is the radix partitioning of DuckDB's joins and aggregations,
+ * in the pass that the shuffle makes anyway.
  *
- * <p>It acts when a stage is planned, and remembers its decision as long as the shuffle exists, because the order of groups depends on it. Confined to one thread at a time.
+ * <p>It acts when a stage is planned, and remembers its decision as long as the shuffle exists, because the order of
+ * groups depends on it. Confined to one thread at a time.
  */
 public final class WriteSubpartitions {
 
@@ -53,7 +57,9 @@ public final class WriteSubpartitions {
                 : off();
     }
 
-    /** Decides for the shuffles of a job that no earlier job had. A JDBC ledger expects the orders of earlier releases. */
+    /**
+     * Decides for the shuffles of a job that no earlier job had. A JDBC ledger expects the orders of earlier releases.
+     */
     public void plan(List<PlanNode> nodes, PartitionVisibility sight) {
         long bySize = configured == 0 ? fileBytes(nodes) / FILE_BYTES : 0;
         Set<PlanNode> joinedInPlace = new HashSet<>();

@@ -279,7 +279,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         merge(input);
     }
 
-    /** Merges the first of some {@linkplain ReduceInputs#byKeyRange ranges of keys}, and each other one when the result of the previous one has been read. */
+    /**
+     * Merges the first of some {@linkplain ReduceInputs#byKeyRange ranges of keys}, and each other one when the result
+     * of the previous one has been read.
+     */
     void mergeByRange(List<ReduceInputs> all) throws Exception {
         ranges.addAll(all);
         mergeRange(ranges.remove());

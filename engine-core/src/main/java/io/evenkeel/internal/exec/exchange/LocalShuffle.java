@@ -22,7 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shuffle for one reducer that a task writes and then reads itself, so that operators treat co-partitioned input like any other. It stays in memory until it has to spill. Confined to the task's thread.
+ * A shuffle for one reducer that a task writes and then reads itself, so that operators treat co-partitioned input like
+ * any other. It stays in memory until it has to spill. Confined to the task's thread.
  */
 final class LocalShuffle implements ShuffleRecords, Closeable {
 

@@ -14,7 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a {@link PartitionRule} to the rows of one task, in their order. Subpartitions count as partitions here: those of one reducer have consecutive numbers. Confined to the task's thread. */
+/**
+ * Applies a {@link PartitionRule} to the rows of one task, in their order. Subpartitions count as partitions here:
+ * those of one reducer have consecutive numbers. Confined to the task's thread.
+ */
 public abstract class PartitionFunction {
 
     /** The partition of a row that is not written. */

@@ -109,7 +109,8 @@ public final class ReduceInputs {
     }
 
     /**
-     * Orders groups by the hash that also assigns their partitions and subpartitions. All tasks of an operator on a shuffle with subpartitions do so, even those that read other shuffles in its place.
+     * Orders groups by the hash that also assigns their partitions and subpartitions. All tasks of an operator on a
+     * shuffle with subpartitions do so, even those that read other shuffles in its place.
      */
     public void orderGroupsByPartitionHash() {
         ordersGroupsByPartitionHash = true;
@@ -161,7 +162,9 @@ public final class ReduceInputs {
     }
 
     /**
-     * Returns views with the same types, each of which has all rows of some keys, in the order of the hashes that assign the partitions. An operator that processes them in turn has smaller hash tables. Inputs without common subpartitions have one view, which is this object.
+     * Returns views with the same types, each of which has all rows of some keys, in the order of the hashes that
+     * assign the partitions. An operator that processes them in turn has smaller hash tables. Inputs without common
+     * subpartitions have one view, which is this object.
      */
     public List<ReduceInputs> byKeyRange() {
         KeyRange all = keysOf(inputs.get(0));
@@ -221,7 +224,8 @@ public final class ReduceInputs {
     }
 
     /**
-     * Adds co-partitioned rows. They are read into a buffer now, which {@link #closeBuffers} or closing the input's batches frees.
+     * Adds co-partitioned rows. They are read into a buffer now, which {@link #closeBuffers} or closing the input's
+     * batches frees.
      *
      * @param like null, or the other side of a join, whose subpartitions the rows then get
      */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the hashes by which groups are ordered. Keys that are equal exactly if their encodings are have the hash of the encoding;
- * all others, and all keys of a shuffle with subpartitions, have their {@link StructuralHash}. Confined to the task's thread.
+ * all others, and all keys of a shuffle with subpartitions, have their {@link StructuralHash}. Confined to the task's
+ * thread.
  */
 public final class GroupHasher {
 

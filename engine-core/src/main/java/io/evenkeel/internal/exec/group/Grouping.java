@@ -47,7 +47,9 @@ final class Grouping implements Closeable {
         this(context, schema, maxTableBytes, inputBytes, null);
     }
 
-    /** @param before a grouping of about as many keys that has been read, whose hash table this one takes over; or null */
+    /**
+     * @param before a grouping of about as many keys that has been read, whose hash table this one takes over; or null
+     */
     Grouping(SpillContext context, GroupSchema schema, long maxTableBytes, long inputBytes, @Nullable Grouping before) {
         this.context = context;
         this.schema = schema;

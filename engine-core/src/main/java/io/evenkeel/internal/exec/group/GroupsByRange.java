@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups of a reducer's inputs, with one {@link Grouping} for each {@linkplain ReduceInputs#byKeyRange range of keys}. A range is read when the groups of the previous one have been. Confined to the task's thread.
+ * The groups of a reducer's inputs, with one {@link Grouping} for each {@linkplain ReduceInputs#byKeyRange range of
+ * keys}. A range is read when the groups of the previous one have been. Confined to the task's thread.
  */
 final class GroupsByRange implements GroupCursor {
 

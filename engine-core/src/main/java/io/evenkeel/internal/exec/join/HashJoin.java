@@ -84,7 +84,10 @@ public final class HashJoin implements BatchSource {
         this.memory = context.memory().lease(new Unspillable("build side of a join"));
     }
 
-    /** Opens the join of two shuffled or co-partitioned inputs. It reads the build side of their first range of keys, and the probe side too if it spills. */
+    /**
+     * Opens the join of two shuffled or co-partitioned inputs. It reads the build side of their first range of keys,
+     * and the probe side too if it spills.
+     */
     public static HashJoin open(JoinType type, @Nullable JoinMatch match, ReduceInputs inputs) throws IOException {
         boolean usesVectors = inputs.rules().vectorizes() && inputs.rules().eliminatesCalls();
         RowType left = inputs.pairType(0);

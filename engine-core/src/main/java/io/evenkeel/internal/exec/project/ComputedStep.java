@@ -36,7 +36,9 @@ final class ComputedStep {
     /** Creates the rows that are passed on. */
     private final RecordLoops results;
 
-    /** The column that is 0 where a filter among {@link CollapsedSteps} has rejected a row or a null is dropped, or -1. */
+    /**
+     * The column that is 0 where a filter among {@link CollapsedSteps} has rejected a row or a null is dropped, or -1.
+     */
     private final int presence;
 
     private final List<Addition> additions = new ArrayList<>();

@@ -62,7 +62,9 @@ public final class RowProjection {
     }
 
     /**
-     * Returns the layout of a function's results, and adds what must be computed for it. The fields of a composite key are computed one by one if there are branches: their paths would otherwise multiply, and so would the combinations of their inputs that a memo needs.
+     * Returns the layout of a function's results, and adds what must be computed for it. The fields of a composite key
+     * are computed one by one if there are branches: their paths would otherwise multiply, and so would the
+     * combinations of their inputs that a memo needs.
      *
      * @param columns the number of columns before all computations
      */

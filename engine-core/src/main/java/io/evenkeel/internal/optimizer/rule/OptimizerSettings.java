@@ -28,7 +28,8 @@ public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) im
             0,
             0,
             128,
-            "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle. 0 derives it from the size of the input files. A shuffle has at most 128 in all.");
+            "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle."
+                    + " 0 derives it from the size of the input files. A shuffle has at most 128 in all.");
 
     public static final Setting<Boolean> POISON_PRUNED_COLUMNS = Setting.flag(
             "evenkeel.optimizer.poisonPrunedColumns",
