@@ -37,10 +37,14 @@ final class RowConversions {
     }
 
     private static TableLayout layout(Dataset<?> rows, CallSite site) {
-        Optional<Schema> derived = SchemaLineage.ofAnalyzedRows(rows.node);
-        if (derived.isPresent()) {
-            return TableLayout.byName(derived.get());
-        }
+        return derivedLayout(rows).orElseGet(() -> sampledLayout(rows, site));
+    }
+
+    private static Optional<TableLayout> derivedLayout(Dataset<?> rows) {
+        return SchemaLineage.ofAnalyzedRows(rows.node).map(TableLayout::byName);
+    }
+
+    private static TableLayout sampledLayout(Dataset<?> rows, CallSite site) {
         List<?> sample = rows.take(site, SAMPLED_ROWS);
         if (!sample.isEmpty()) {
             return TableLayout.ofAll(sample);
@@ -56,8 +60,9 @@ final class RowConversions {
         if (SchemaLineage.of(rows.node).isPresent()) {
             return new Dataset<>(rows.session, rows.node);
         }
-        Dataset<?> stable = SchemaLineage.ofAnalyzedRows(rows.node).isPresent() ? rows : readTwice(rows, site);
-        TableLayout layout = layout(stable, site);
+        Optional<TableLayout> derived = derivedLayout(rows);
+        Dataset<?> stable = derived.isPresent() ? rows : readTwice(rows, site);
+        TableLayout layout = derived.orElseGet(() -> sampledLayout(stable, site));
         return mapped(stable, site, new ToRow(layout.schema(SINGLE_COLUMN), layout));
     }
 

@@ -5,7 +5,7 @@ import io.evenkeel.function.SerializableFunction;
 /** A function that returns the pair of the results of two others for the same argument. */
 public interface PairOfFunctions {
 
-    SerializableFunction<?, ?> key();
+    SerializableFunction<Object, Object> first();
 
-    SerializableFunction<?, ?> value();
+    SerializableFunction<Object, Object> second();
 }

@@ -33,9 +33,6 @@ public final class WriteSubpartitions {
     /** The size of the input files for each subpartition. */
     private static final long FILE_BYTES = 4 << 20;
 
-    /** The limit for a whole shuffle. With more, its batches are too short. */
-    private static final int MAX_SUBPARTITIONS = 128;
-
     /** The number for each partition: 1 turns the rule off, and 0 derives it from the input. */
     private final int configured;
 
@@ -71,8 +68,8 @@ public final class WriteSubpartitions {
         }
         for (PlanNode node : nodes) {
             if (node instanceof ReduceNode reduce) {
-                int inAll =
-                        (int) Math.min(MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
+                int inAll = (int) Math.min(
+                        OptimizerSettings.MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
                 int count = sight == PartitionVisibility.NUMBERS || !gains(reduce, joinedInPlace.contains(reduce))
                         ? 1
                         : Math.max(1, inAll / reduce.partitions());

@@ -127,6 +127,16 @@ public final class Projections {
     public record ToPair<T, K, V>(SerializableFunction<? super T, K> key, SerializableFunction<? super T, V> value)
             implements SerializableFunction<T, Pair<K, V>>, PairOfFunctions {
         @Override
+        public SerializableFunction<Object, Object> first() {
+            return untyped(key);
+        }
+
+        @Override
+        public SerializableFunction<Object, Object> second() {
+            return untyped(value);
+        }
+
+        @Override
         public Pair<K, V> apply(T row) throws Exception {
             return new Pair<>(key.apply(row), value.apply(row));
         }

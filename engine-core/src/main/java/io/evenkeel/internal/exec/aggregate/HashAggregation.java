@@ -102,9 +102,6 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** The rest of its input if that is merged by range. */
     private final Deque<ReduceInputs> ranges = new ArrayDeque<>();
 
-    /** The table keeps its size for a range that is not much smaller than this. */
-    private long lastRangeBytes;
-
     private boolean gainsFromPartitions;
     private int rowsUntilCheck;
     private boolean isColumnar;
@@ -289,7 +286,6 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
-        lastRangeBytes = range.bytes();
         try (BatchSource pairs = range.batches(0)) {
             merge(pairs, () -> range.estimatedRows(0), range.heldBytes() / 2);
         }
@@ -431,7 +427,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     private boolean hasGroups() throws Exception {
         while (nextGroup == table.size()) {
             ReduceInputs range = ranges.peek();
-            clear(range != null && spilled.isEmpty() && range.bytes() >= lastRangeBytes / 2);
+            clear(range != null && spilled.isEmpty() && range.mayReuseTable());
             BatchSource partition = spilled.nextPartition();
             maxGroups = partition == null ? Integer.MAX_VALUE : spilled.maxGroups();
             partition = partition == null ? nextBuffered() : partition;

@@ -91,6 +91,7 @@ public final class ReduceInputs {
     private final List<Input> inputs = new ArrayList<>();
     private final List<LocalShuffle> buffers = new ArrayList<>();
     private boolean ordersGroupsByPartitionHash;
+    private boolean mayReuseTable;
 
     /** Creates the inputs of an operator that should take at most {@code operatorBytes} of the task's memory. */
     public ReduceInputs(
@@ -180,11 +181,18 @@ public final class ReduceInputs {
                         .apply(new KeyRange(from, end, all.total())));
             }
             if (end == all.end() || range.bytes() >= Math.min(MIN_RANGE_BYTES, operatorBytes / MIN_RANGES_IN_MEMORY)) {
+                range.mayReuseTable = !ranges.isEmpty()
+                        && range.bytes() >= ranges.get(ranges.size() - 1).bytes() / 2;
                 ranges.add(range);
                 from = end;
             }
         }
         return ranges;
+    }
+
+    /** Returns whether this range of keys follows one that is not much larger, so that it can take over its table. */
+    public boolean mayReuseTable() {
+        return mayReuseTable;
     }
 
     private static KeyRange keysOf(Input input) {
@@ -194,7 +202,7 @@ public final class ReduceInputs {
     }
 
     /** Returns the approximate serialised size of all inputs. */
-    public long bytes() {
+    private long bytes() {
         return inputs.stream().mapToLong(input -> input.bytes().getAsLong()).sum();
     }
 

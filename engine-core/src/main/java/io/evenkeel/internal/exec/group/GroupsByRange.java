@@ -23,7 +23,6 @@ final class GroupsByRange implements GroupCursor {
     private final Iterator<ReduceInputs> ranges;
     private @Nullable Grouping grouping;
     private GroupCursor groups;
-    private long lastBytes;
 
     /** Reads the first range. The pairs of each range and input pass through {@code observer}. */
     GroupsByRange(ReduceInputs inputs, GroupSchema schema, UnaryOperator<BatchSource> observer) throws IOException {
@@ -51,9 +50,8 @@ final class GroupsByRange implements GroupCursor {
     private GroupCursor group(ReduceInputs range, long bytes, IntFunction<BatchSource> sides) throws IOException {
         Grouping before = grouping;
         Grouping next =
-                new Grouping(range.spills(), schema, range.heldBytes(), bytes, bytes >= lastBytes / 2 ? before : null);
+                new Grouping(range.spills(), schema, range.heldBytes(), bytes, range.mayReuseTable() ? before : null);
         grouping = next;
-        lastBytes = bytes;
         try {
             if (before != null) {
                 before.close();

@@ -78,8 +78,8 @@ public final class RowProjection {
             return Optional.of(copied);
         } else if (function instanceof PairOfFunctions fields
                 && FunctionReads.of(function).branches()) {
-            return formOf(records, untyped(fields.key()), columns, computations)
-                    .flatMap(first -> formOf(records, untyped(fields.value()), columns, computations)
+            return formOf(records, fields.first(), columns, computations)
+                    .flatMap(first -> formOf(records, fields.second(), columns, computations)
                             .map(rest -> RowForm.Struct.pair(first, rest)));
         }
         int next = columns
@@ -89,11 +89,6 @@ public final class RowProjection {
         Optional<ComputedColumns> computed = records.computed(function, next);
         computed.ifPresent(more -> computations.add(new Computation(function, more)));
         return computed.map(more -> more.rows().form());
-    }
-
-    @SuppressWarnings("unchecked") // it takes the same rows as the pair
-    private static SerializableFunction<Object, Object> untyped(SerializableFunction<?, ?> field) {
-        return (SerializableFunction<Object, Object>) field;
     }
 
     /**

@@ -23,13 +23,17 @@ public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) im
             "The optimizer rules that are turned off.",
             OptimizerSettings::parseRules);
 
+    /** The limit for a whole shuffle. With more, its batches are too short. */
+    public static final int MAX_SUBPARTITIONS = 128;
+
     public static final Setting<Integer> SUBPARTITIONS = Setting.integer(
             "evenkeel.optimizer.subpartitions",
             0,
             0,
-            128,
+            MAX_SUBPARTITIONS,
             "Number of subpartitions into which WriteSubpartitions divides each partition of a hash shuffle."
-                    + " 0 derives it from the size of the input files. A shuffle has at most 128 in all.");
+                    + " 0 derives it from the size of the input files. A shuffle has at most " + MAX_SUBPARTITIONS
+                    + " in all.");
 
     public static final Setting<Boolean> POISON_PRUNED_COLUMNS = Setting.flag(
             "evenkeel.optimizer.poisonPrunedColumns",
