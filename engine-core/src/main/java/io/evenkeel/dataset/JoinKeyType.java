@@ -33,6 +33,8 @@ record JoinKeyType(
             return of(Pair.class, Arrays.asList(pair.key(), pair.value()), nested);
         } else if (key instanceof Row row) {
             return of(Row.class, row.values(), nested);
+        } else if (key instanceof Enum<?> constant) {
+            return of(constant.getDeclaringClass(), List.of(), nested);
         }
         return key instanceof List<?> list ? of(List.class, list, nested) : of(key.getClass(), List.of(), nested);
     }

@@ -11,6 +11,7 @@ import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.record.UnknownConstantException;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
@@ -110,9 +111,22 @@ final class RowJoinKeys {
                     nested.put(row.get(i), schema.column(i).type());
                 }
             }
-            return JoinKeyType.of(Projections.untyped(function).apply(row), nested);
+            return JoinKeyType.of(keyOf(row, function), nested);
         } catch (Exception | AssertionError invalidExample) {
             return JoinKeyType.UNKNOWN;
+        }
+    }
+
+    /** Applies a key function to an example, in which each string that it reads as an enum becomes a constant's name. */
+    private static Object keyOf(Row example, SerializableFunction<?, ?> function) throws Exception {
+        try {
+            return Projections.untyped(function).apply(example);
+        } catch (UnknownConstantException unknown) {
+            if (!ExampleValues.scalar(String.class).equals(example.get(unknown.column()))) {
+                throw unknown;
+            }
+            Enum<?> constant = (Enum<?>) unknown.type().getEnumConstants()[0];
+            return keyOf(example.with(unknown.column(), constant.name()), function);
         }
     }
 

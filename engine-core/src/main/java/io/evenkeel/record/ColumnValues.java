@@ -12,6 +12,7 @@ import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.SetElements;
 import io.evenkeel.internal.record.TypeMapping;
+import io.evenkeel.internal.record.UnknownConstantException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -150,11 +151,15 @@ final class ColumnValues {
             return (V) value;
         }
         Class<?> boxed = Primitives.box(type);
-        return (V) ScalarConversions.convert(value, boxed)
-                .orElseThrow(() -> new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "column '" + column + "' has " + described(value) + ", which can't be read as "
-                                + type.getSimpleName()));
+        return (V) ScalarConversions.convert(value, boxed).orElseThrow(() -> unreadable(column, value, type));
+    }
+
+    private static EngineException unreadable(String column, Object value, Class<?> type) {
+        String message =
+                "column '" + column + "' has " + described(value) + ", which can't be read as " + type.getSimpleName();
+        return type.isEnum()
+                ? new UnknownConstantException(message, column, type)
+                : new EngineException(ErrorCode.INVALID_ARGUMENT, message);
     }
 
     private static EngineException mismatch(String column, ColumnType type, Object value) {

@@ -501,4 +501,19 @@ class RowComparisonsTest extends SchemaRowsFixture {
                         .collect())
                 .containsExactlyInAnyOrder(Letter.A, Letter.B);
     }
+
+    @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void aStringAndItsEnumAreRejectedInsideAListKey() throws IOException {
+        Dataset<Row> rows = session.csv(file("n,s,t\n1,A,B\n2,B,B\n")).records();
+        SerializableFunction<Row, List<Object>> enums =
+                row -> List.of(row.get("n"), row.get("s", Letter.class), row.get("t", Letter.class));
+
+        assertThatThrownBy(() -> rows.semiJoin(
+                                rows, enums, row -> List.of(row.get("n"), row.get("s", Letter.class), row.get("t")))
+                        .count())
+                .hasMessageContaining("Letter, Letter] and the right key a List")
+                .hasMessageContaining("Letter, String], which are never equal");
+        assertThat(rows.semiJoin(rows, enums, enums).count()).isEqualTo(2);
+    }
 }
