@@ -39,6 +39,13 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-Dio.netty.jfr.enabled=false",
             "-Djdk.nio.maxCachedBufferSize=262144");
 
+    /** The options that the launcher adds before JDK 25. */
+    private static final List<String> LIGHT_PROFILING = List.of(
+            "-XX:TypeProfileLevel=0",
+            "-XX:C1MaxInlineSize=6",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-C1ProfileInlinedCalls");
+
     /** The options that the launcher adds if the heap is larger than {@code LARGE_HEAP}. */
     private static final List<String> YOUNG =
             List.of("-XX:MaxNewSize=128m", "-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1");
@@ -64,6 +71,9 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     /** Returns a run of this engine, with the class path of this process and the launcher's JVM options. */
     static ForkedRun ofEvenkeel(String engine, String heap, List<String> jvmOptions) throws IOException {
         List<String> options = new ArrayList<>(COMPILING);
+        if (Runtime.version().feature() < 25) {
+            options.addAll(LIGHT_PROFILING);
+        }
         if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
             options.addAll(YOUNG);
         }
