@@ -89,9 +89,13 @@ record KnownSchemas(List<Schema> own, List<KnownSchemas> sides, List<Schema> gro
 
     /** Returns the type of a function's results for such values, if they are a column or a {@code Row}. */
     Optional<ColumnType> typeAfter(SerializableFunction<?, ?> function) {
-        RowForm form = form();
-        Value result = LambdaAnalyzer.analyze(function, form).result();
-        return columnType(result).or(() -> ofResult(result, form).single().map(ColumnType::struct));
+        Value result = resultOf(function);
+        return columnType(result).or(() -> ofResult(result, form()).single().map(ColumnType::struct));
+    }
+
+    /** Returns what a function returns for such values. */
+    Value resultOf(SerializableFunction<?, ?> function) {
+        return LambdaAnalyzer.analyze(function, form()).result();
     }
 
     private KnownSchemas ofResult(Value result, RowForm form) {
