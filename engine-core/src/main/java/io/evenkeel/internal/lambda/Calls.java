@@ -141,6 +141,10 @@ final class Calls {
             if (lambda.isPresent()) {
                 return values.convert(lambda(lambda.get(), function.type(), rest), target.getReturnType());
             }
+            if (function.object() instanceof RecordField getter
+                    && resolved.getName().equals("apply")) {
+                return new Fields(findings, values, objects).get(rest.get(0), getter);
+            }
             if (function.object() instanceof OwnedState) {
                 return objects.adopt(rest.get(0), findings);
             }

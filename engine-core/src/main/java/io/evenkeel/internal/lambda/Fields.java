@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldInsnNode;
 
@@ -37,6 +38,16 @@ final class Fields {
         this.objects = objects;
         this.findings = findings;
         this.values = values;
+    }
+
+    Value get(Value owner, RecordField getter) {
+        Field field = getter.field();
+        FieldInsnNode access = new FieldInsnNode(
+                Opcodes.GETFIELD,
+                Type.getInternalName(getter.type()),
+                field.getName(),
+                Type.getDescriptor(field.getType()));
+        return values.convert(get(values.cast(owner, getter.type()), access, getter.type()), Object.class);
     }
 
     Value get(Value owner, FieldInsnNode access, Class<?> context) {

@@ -173,7 +173,8 @@ final class BroadcastSmallSide extends OptionalRule {
         });
     }
 
-    private static boolean observesInputs(PlanNode node, boolean isObserved) {
+    /** Returns whether a node depends on the partitions of its inputs, given whether its own are observed. */
+    static boolean observesInputs(PlanNode node, boolean isObserved) {
         if (node instanceof ExchangeNode exchange) {
             return !(exchange.partitioning() instanceof Partitioning.Hash
                     || exchange.partitioning() instanceof Partitioning.Range);

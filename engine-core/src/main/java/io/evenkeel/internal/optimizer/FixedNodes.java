@@ -75,7 +75,7 @@ final class FixedNodes {
      *
      * @param nodes a plan in {@link PlanOrder}
      */
-    private Set<PlanNode> replaceable(List<PlanNode> nodes) {
+    Set<PlanNode> replaceable(List<PlanNode> nodes) {
         Set<PlanNode> upstream = new HashSet<>();
         Set<PlanNode> replaceable = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {

@@ -1,8 +1,10 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.ReduceNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +31,27 @@ final class ObservedPartitions {
             }
         }
         return observed;
+    }
+
+    /**
+     * Returns the nodes upstream of which a rule must not drop rows early. A sample numbers the rows before any filter.
+     * Stored rows would be computed again by a job for which the rule decides differently, which an impure function
+     * would notice.
+     */
+    static Set<PlanNode> needingAllRows(List<PlanNode> nodes, boolean includesRoot) {
+        return of(
+                nodes,
+                includesRoot,
+                (node, isObserved) -> isObserved
+                        || AssignSampleOffsets.isSample(node)
+                        || node instanceof CacheNode
+                        || readsImpureStage(node));
+    }
+
+    /** The other side of a join counts too, since a copy of the join would fetch it again for a broadcast. */
+    private static boolean readsImpureStage(PlanNode node) {
+        return node instanceof ReduceNode reduce
+                && !reduce.exchanges().stream().allMatch(ScannedBeans::hasPureMapStage);
     }
 
     /** Returns whether an operator returns the same rows however its input is partitioned. */

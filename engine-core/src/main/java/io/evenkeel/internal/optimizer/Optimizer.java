@@ -40,6 +40,7 @@ public final class Optimizer {
         this.fillLastWave = new FillLastWave(context, estimates, new NodeCopies(context, joins), fixed);
         this.rules = List.of(
                 useCachedData,
+                new PushFilterThroughJoin(context, new NodeCopies(context, joins), fixed, caches),
                 pruneColumns,
                 new PushWindowLimit(context, new NodeCopies(context, joins), fixed),
                 broadcastSmallSide,

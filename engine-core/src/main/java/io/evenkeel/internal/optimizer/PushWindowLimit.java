@@ -5,7 +5,6 @@ import io.evenkeel.internal.exec.window.PartialGroupLimit;
 import io.evenkeel.internal.exec.window.WindowSpec;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.optimizer.rule.RuleName;
-import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
@@ -56,7 +55,7 @@ final class PushWindowLimit extends OptionalRule {
                 }
             }
         }
-        Set<PlanNode> kept = ObservedPartitions.of(nodes, false, (node, isKept) -> isKept || keepsInput(node));
+        Set<PlanNode> kept = ObservedPartitions.needingAllRows(nodes, false);
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             PlanNode copy = copies.withInputs(node, inputs);
             boolean applies = filtersWindow(node)
@@ -65,16 +64,6 @@ final class PushWindowLimit extends OptionalRule {
                     && !shared.contains(inputOf(inputOf(node)));
             return applies ? copies.once(copy, List.of(), () -> pushed((PipeNode) copy)) : copy;
         });
-    }
-
-    /**
-     * A sample numbers the rows before any filter. Stored rows would be computed again by a job for which the rule
-     * decides differently, which an impure function would notice.
-     */
-    private static boolean keepsInput(PlanNode node) {
-        return AssignSampleOffsets.isSample(node)
-                || node instanceof CacheNode
-                || (node instanceof ExchangeNode exchange && !ScannedBeans.hasPureMapStage(exchange));
     }
 
     private static PlanNode inputOf(PlanNode node) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.parquet;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.PathColumn;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +59,25 @@ public record Footer(
                         path().stream().map(PathColumn::name))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the stored columns of single values that have no nulls, and that no partition column overrides. */
+    Set<String> columnsWithoutNulls() {
+        Set<String> names = new HashSet<>();
+        for (Type column : columns.getFields()) {
+            if (column.isPrimitive() && !column.isRepetition(Type.Repetition.REPEATED)) {
+                names.add(column.getName());
+            }
+        }
+        for (BlockMetaData group : rowGroups) {
+            for (ColumnChunkMetaData chunk : group.getColumns()) {
+                if (!withoutNulls.contains(chunk)) {
+                    names.remove(chunk.getPath().toArray()[0]);
+                }
+            }
+        }
+        path().forEach(column -> names.remove(column.name()));
+        return names;
     }
 
     /** Reads a footer, possibly without the statistics of its row groups. */

@@ -5,6 +5,9 @@ import io.evenkeel.internal.format.file.Findings;
 import io.evenkeel.internal.format.file.SplitPlan;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.PrunedFiles;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.schema.GroupType;
@@ -26,13 +30,15 @@ import org.apache.parquet.schema.MessageType;
  * @param files all files of the input
  * @param findings a description of the files and of the pruning
  * @param columnBytes the compressed size in these row groups of each top-level column that the shape reads
+ * @param withoutNulls the properties of the rows that are never null
  */
 record InputRows<R>(
         RowShape<R> shape,
         PrunedFiles files,
         List<ParquetSource.Split> splits,
         String findings,
-        Map<String, Long> columnBytes) {
+        Map<String, Long> columnBytes,
+        Set<String> withoutNulls) {
 
     /** A row group and the size of the columns that are read from it. */
     private record Sized(RowGroups group, long bytes) {}
@@ -41,6 +47,7 @@ record InputRows<R>(
     InputRows {
         columnBytes = Map.copyOf(columnBytes);
         splits = List.copyOf(splits);
+        withoutNulls = Set.copyOf(withoutNulls);
     }
 
     /**
@@ -97,7 +104,26 @@ record InputRows<R>(
                         .map(InputRows::split)
                         .toList(),
                 findings.line() + wanted.findings(skippedGroups),
-                columnBytes);
+                columnBytes,
+                known.unfiltered() instanceof RowShape.OfRecords<R> records
+                        ? withoutNulls(records.rows(), files)
+                        : Set.of());
+    }
+
+    private static Set<String> withoutNulls(RowClass rows, List<Footer> files) {
+        List<Property> properties = rows.properties();
+        Set<String> names = properties.stream().map(Property::name).collect(Collectors.toCollection(HashSet::new));
+        for (Footer file : files) {
+            List<String> columns = file.names();
+            Set<String> complete = file.columnsWithoutNulls();
+            int[] places = RecordColumns.of(rows).findPresent(columns);
+            for (int i = 0; i < places.length; i++) {
+                if (places[i] < 0 || !complete.contains(columns.get(places[i]))) {
+                    names.remove(properties.get(i).name());
+                }
+            }
+        }
+        return names;
     }
 
     static boolean mayBeWanted(FilteredShape<?> rows, Footer file, BlockMetaData group) {

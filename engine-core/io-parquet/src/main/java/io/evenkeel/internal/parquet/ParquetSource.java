@@ -51,6 +51,7 @@ public final class ParquetSource<R> implements FileSource<R> {
     private final transient @Nullable List<Split> splits;
     private final transient @Nullable PrunedFiles files;
     private final transient @Nullable Map<String, Long> columnBytes;
+    private final transient @Nullable Set<String> withoutNulls;
     private final int minTasks;
 
     /** The input of one partition. */
@@ -76,6 +77,7 @@ public final class ParquetSource<R> implements FileSource<R> {
         this.totalRows = rows.splits().stream().mapToLong(Split::rows).sum();
         this.files = rows.files();
         this.columnBytes = rows.columnBytes();
+        this.withoutNulls = rows.withoutNulls();
     }
 
     /** Returns a source that reads an input as records. */
@@ -124,7 +126,12 @@ public final class ParquetSource<R> implements FileSource<R> {
         return new ParquetSource<>(
                 input,
                 new InputRows<>(
-                        shape, Objects.requireNonNull(files), others, findings, Objects.requireNonNull(columnBytes)),
+                        shape,
+                        Objects.requireNonNull(files),
+                        others,
+                        findings,
+                        Objects.requireNonNull(columnBytes),
+                        columnsWithoutNulls()),
                 tasks);
     }
 
@@ -162,6 +169,11 @@ public final class ParquetSource<R> implements FileSource<R> {
                         && records.type().isRecord()
                 ? Optional.of(records.type())
                 : Optional.empty();
+    }
+
+    @Override
+    public Set<String> columnsWithoutNulls() {
+        return Objects.requireNonNull(withoutNulls);
     }
 
     @Override

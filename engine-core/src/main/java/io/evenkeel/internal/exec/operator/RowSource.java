@@ -9,6 +9,7 @@ import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A source of rows. The source is serialized with the stage; data that only one partition needs is sent as a split,
@@ -42,6 +43,11 @@ public interface RowSource<T> extends Serializable {
     /** Returns the class of its rows, if they are read in column batches whenever their class allows it. */
     default Optional<Class<?>> batchedClass() {
         return recordClass();
+    }
+
+    /** Returns the properties of its row class that statistics prove to be never null. Called at the driver. */
+    default Set<String> columnsWithoutNulls() {
+        return Set.of();
     }
 
     /** Returns whether reading adds to an accumulator of the program, so that an extra read would be observable. */

@@ -4,6 +4,7 @@ package io.evenkeel.internal.optimizer.rule;
 public enum RuleName {
     REMOVE_REDUNDANT_EXCHANGE("RemoveRedundantExchange"),
     REUSE_EXCHANGE("ReuseExchange"),
+    PUSH_FILTER_THROUGH_JOIN("PushFilterThroughJoin"),
     PRUNE_COLUMNS("PruneColumns"),
     BROADCAST_SMALL_SIDE("BroadcastSmallSide"),
     ADD_RUNTIME_FILTER("AddRuntimeFilter"),
