@@ -40,6 +40,14 @@ final class CookbookTest {
         narrow = [{customer=1, product=cup, amount=12.50}, {customer=1, product=tea, amount=8.00}, {customer=2, product=tea, amount=30.00}]
         current.map(Change::name) = [Anne, Eve]
         reached = [1, 2, 3]
+        hits.map(Hit::millis) = [10, 20, 30, 90]
+        funnel = [Funnel[day=2026-05-01, visitors=1, withCart=1], Funnel[day=2026-05-02, visitors=1, withCart=0]]
+        hitsPerSession = \
+        [((ann, 2026-05-01T10:00:00Z), 2), ((ann, 2026-05-01T12:00:00Z), 1), ((bob, 2026-05-02T09:00:00Z), 1)]
+        percentiles = [(/cart, 90), (/tea, 30)]
+        sold = [Sold[basket=1, day=2026-05-01, product=cup, units=1], Sold[basket=1, day=2026-05-01, product=tea, units=2]]
+        names = [cup, tea]
+        unitsSold = [{product=cup, units=1}, {product=tea, units=2}]
         """;
 
     @Test
@@ -54,7 +62,7 @@ final class CookbookTest {
                     .formatted(parts[0], order));
             expected.add(parts[1].replace(" in order", ""));
         }
-        assertThat(expected).hasSize(22).hasSize(blocks.size() - 1);
+        assertThat(expected).hasSize(29).hasSize(blocks.size() - 1);
         PageProgram program =
                 new PageProgram(blocks.stream().map(PageProgram::text).collect(Collectors.joining()));
         assertThat(program.run(directory, "", "", prints + "session.close();").lines())
