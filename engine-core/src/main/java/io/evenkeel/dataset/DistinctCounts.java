@@ -49,13 +49,15 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
     PlanNode plan(PlanNode rows, SerializableFunction<Object, Object> key, List<Part> parts) {
         List<Integer> counts = indexes(parts, DistinctCounts::isDistinct);
         List<List<Integer>> byField = byField(rows, parts, counts);
-        if (byField.size() == 1) {
-            return inTwoSteps(rows, key, parts);
-        } else if (Purity.isPure(key)
+        boolean separatesOthers = counts.size() > 1 && needsOwnScan(parts);
+        if ((byField.size() > 1 || separatesOthers)
+                && Purity.isPure(key)
                 && counts.stream()
                         .allMatch(part -> Purity.isPure(parts.get(part).input()))
                 && session.materializations().isRepeatableScan(rows)) {
-            return separately(rows, key, parts, branches(parts, byField, needsOwnScan(parts)));
+            return separately(rows, key, parts, branches(parts, byField, separatesOthers));
+        } else if (byField.size() == 1) {
+            return inTwoSteps(rows, key, parts);
         }
         List<SerializableFunction<?, ?>> fields = new ArrayList<>(List.of(key));
         counts.forEach(part -> fields.add(parts.get(part).input()));

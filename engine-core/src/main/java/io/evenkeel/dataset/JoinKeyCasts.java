@@ -8,6 +8,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.lambda.CompleteKey;
 import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.lambda.KeyConversions;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
@@ -21,7 +22,8 @@ import java.util.Optional;
  * one side is known. Where it is not, the keys are {@link SqlKeys}. A key with a null component becomes null. Immutable.
  */
 @SuppressWarnings("NullAway") // keys may be null
-record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right) {
+record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right)
+        implements KeyConversions {
 
     private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
 

@@ -177,6 +177,48 @@ final class JoinFilterTest {
     }
 
     @Test
+    void otherReadersOfAJoinShareItsShuffles() {
+        Dataset<Bought> all = bought(false);
+        assertThat(all.filter(b -> b.sale().id() < 100).union(all).explain()).doesNotContain(RULE);
+
+        long few = all.filter(b -> b.sale().id() < 100).count();
+        assertThat(all.filter(b -> b.sale().id() < 200).count()).isGreaterThan(few);
+        SHUFFLED.set(0);
+        assertThat(all.filter(b -> b.sale().id() < 300).count()).isGreaterThan(few);
+        assertThat(SHUFFLED.get()).isZero();
+    }
+
+    @Test
+    void aChainOfRulesIsPlannedInBoundedTime() throws Exception {
+        SerializablePredicate<Line> rules = line -> false;
+        for (int i = 0; i < 16; i++) {
+            String category = "k" + i;
+            int bound = i;
+            SerializablePredicate<Line> others = rules;
+            rules = l -> category.equals(l.category())
+                    ? l.sale().id() > bound
+                            && l.sale().product() > bound
+                            && l.sale().id() < 900 + bound
+                    : others.test(l);
+        }
+        assertThat(lines(false).filter(rules).collect()).containsExactlyInAnyOrderElementsOf(expected(false, rules));
+    }
+
+    @Test
+    void compositeAndConvertedKeysDoNotStopTheRule() {
+        Dataset<Customer> customers = read(Customer.class);
+        List<Dataset<Pair<Customer, Customer>>> joins = List.of(
+                customers.join(
+                        customers, c -> Pair.of(c.id(), c.country()), c -> Pair.of(c.id(), c.country()), Pair::of),
+                customers.join(customers, Customer::id, c -> (long) c.id(), Pair::of));
+        for (Dataset<Pair<Customer, Customer>> join : joins) {
+            Dataset<?> rows = join.filter(p -> p.key().id() < 9 && p.value().id() > 2);
+            assertThat(pushedFilters(rows)).isEqualTo(2);
+            assertThat(rows.count()).isEqualTo(6);
+        }
+    }
+
+    @Test
     void anExceptionIsNotHiddenByALaterTest() {
         List<Dataset<?>> failing = List.of(
                 lines(false)

@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImpliedPredicate {
 
-    /** A larger tree would exceed the budget of its own analysis. */
+    /** A larger tree would exceed the budget of its own analysis, so it is replaced by one that keeps every row. */
     private static final int MAX_TESTS = 100;
 
     /** The function that reads each part of the input's rows, by the id of its shape. */
     private final Map<Integer, SerializableFunction<Object, Object>> fields = new HashMap<>();
 
     /** The number of steps that merging trees may still take, since their size can double with each one. */
-    private int budget = 10_000;
+    private int budget = 2_000;
 
     private ImpliedPredicate() {}
 
@@ -47,7 +47,7 @@ final class ImpliedPredicate {
         ImpliedPredicate implied = new ImpliedPredicate();
         implied.addFields(input, SameValue.function());
         Decision own = implied.projected(ofOutput);
-        return own instanceof Branch && own.tests().count() <= MAX_TESTS
+        return own instanceof Branch
                 ? Optional.of(implied.predicate(own)).filter(LambdaAnalyzer::isPure)
                 : Optional.empty();
     }
@@ -92,7 +92,14 @@ final class ImpliedPredicate {
     }
 
     private static Decision branch(Decision.Test test, Decision ifTrue, Decision ifFalse) {
-        return ifTrue.equals(ifFalse) ? ifTrue : new Branch(test, ifTrue, ifFalse);
+        if (ifTrue.equals(ifFalse)) {
+            return ifTrue;
+        }
+        return size(ifTrue) + size(ifFalse) < MAX_TESTS ? new Branch(test, ifTrue, ifFalse) : Outcome.TRUE;
+    }
+
+    private static int size(Decision decision) {
+        return decision instanceof Branch branch ? 1 + size(branch.ifTrue()) + size(branch.ifFalse()) : 0;
     }
 
     /** Returns the function of the value that a test reads; null if it is not of this input, or is not supported. */

@@ -6,12 +6,15 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.Decision;
+import io.evenkeel.internal.lambda.KeyConversions;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
@@ -124,8 +127,13 @@ record JoinTree(PlanNode node, ValueShape shape, Map<Integer, JoinTree> inputs) 
         /** Returns the tree of an exchange, with the shape of its values. */
         private JoinTree side(ExchangeNode exchange) {
             JoinTree input = of(exchange.input());
+            List<SerializableFunction<Object, Object>> steps = new ArrayList<>(Projections.steps(exchange.key()));
+            while (!steps.isEmpty() && KeyConversions.includes(steps.get(steps.size() - 1))) {
+                steps.remove(steps.size() - 1);
+            }
+            SerializableFunction<Object, Object> key = steps.stream().reduce(SameValue.function(), Projections::inTurn);
             boolean mayPass = !exchange.isReused()
-                    && LambdaAnalyzer.analyze(exchange.key(), input.shape).isRemovable();
+                    && LambdaAnalyzer.analyze(key, input.shape).isRemovable();
             return mapped(exchange, input, exchange.value(), mayPass);
         }
 

@@ -21,8 +21,11 @@ import java.util.WeakHashMap;
 /**
  * Predicate pushdown through joins. A filter after a join stays where it is, and each input gets an {@link
  * ImpliedPredicate} for the rows that could not pass it. Later rules treat those like the filters of a user: they
- * broadcast an input that has become small, or build a runtime filter from it. Any other reader of the join computes it
- * again, so the functions before the filter must be pure. Thread-safe: a synchronized map.
+ * broadcast an input that has become small, or build a runtime filter from it.
+ *
+ * <p>Only the first reader of a join gets such a copy of it. All others share the shuffles of the original, for which
+ * the inputs are computed again, so the functions before the filter must be pure. Thread-safe: synchronized
+ * collections.
  */
 final class PushFilterThroughJoin extends OptionalRule {
 
@@ -36,6 +39,9 @@ final class PushFilterThroughJoin extends OptionalRule {
 
     /** The user's predicate from which each implied one was derived. */
     private final Map<Object, Object> origins = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The joins that a job has run, or has run a filtered copy of. */
+    private final Set<PlanNode> executed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     PushFilterThroughJoin(PlanContext context, NodeCopies copies, FixedNodes fixedNodes, CacheRegistry caches) {
         super(RuleName.PUSH_FILTER_THROUGH_JOIN);
@@ -65,23 +71,38 @@ final class PushFilterThroughJoin extends OptionalRule {
     @Override
     public PlanNode apply(PlanNode plan, Request request) {
         List<PlanNode> nodes = PlanOrder.of(plan);
-        if (nodes.stream().noneMatch(this::filtersJoin)) {
-            return plan;
-        }
+        PlanNode rewritten = nodes.stream().anyMatch(this::filtersJoin) ? rewrite(nodes, request) : plan;
+        request.onExecution(finalPlan -> {
+            markExecuted(nodes);
+            markExecuted(rewritten.equals(plan) ? List.of() : PlanOrder.of(rewritten));
+        });
+        return rewritten;
+    }
+
+    private void markExecuted(List<PlanNode> nodes) {
+        nodes.stream().filter(JoinDecisions::isShuffleJoin).forEach(executed::add);
+    }
+
+    private PlanNode rewrite(List<PlanNode> nodes, Request request) {
         Set<PlanNode> kept = ObservedPartitions.needingAllRows(nodes, request.sight() == PartitionVisibility.NUMBERS);
         // An outer join deals out its rows with a null key in turn, so their partitions depend on the rows before them.
         kept.addAll(ObservedPartitions.of(nodes, false, BroadcastSmallSide::observesInputs));
         Set<PlanNode> irreplaceable = new HashSet<>(nodes);
         irreplaceable.removeAll(fixedNodes.replaceable(nodes));
+        Set<PlanNode> shared = PlanOrder.shared(nodes);
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             PlanNode copy = copies.withInputs(node, inputs);
-            return filtersJoin(node) && !kept.contains(node)
+            PlanNode result = filtersJoin(node) && !kept.contains(node)
                     ? copies.once(copy, List.of(), () -> pushed((PipeNode) copy, irreplaceable))
                     : copy;
+            if (shared.contains(node)) {
+                irreplaceable.add(result);
+            }
+            return result;
         });
     }
 
-    /** @param irreplaceable the nodes that must run as they are */
+    /** @param irreplaceable the nodes that must run as they are, or that have other readers */
     private PlanNode pushed(PipeNode filter, Set<PlanNode> irreplaceable) {
         SerializablePredicate<?> predicate = predicateOf(filter).orElseThrow();
         List<PlanNode> below = PlanOrder.of(filter.input());
@@ -91,7 +112,7 @@ final class PushFilterThroughJoin extends OptionalRule {
                 || !ScannedBeans.isPure(below, caches)) {
             return filter;
         }
-        JoinTree tree = JoinTree.of(filter.input(), node -> !irreplaceable.contains(node));
+        JoinTree tree = JoinTree.of(filter.input(), node -> !irreplaceable.contains(node) && !executed.contains(node));
         if (!tree.hasJoin()) {
             return filter;
         }

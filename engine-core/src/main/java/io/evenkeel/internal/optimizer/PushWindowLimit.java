@@ -13,7 +13,6 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,16 +44,7 @@ final class PushWindowLimit extends OptionalRule {
         if (nodes.stream().noneMatch(PushWindowLimit::filtersWindow)) {
             return plan;
         }
-        Set<PlanNode> read = new HashSet<>();
-        Set<PlanNode> shared = new HashSet<>();
-        for (PlanNode node : nodes) {
-
-            for (PlanNode input : node.inputs()) {
-                if (!read.add(input)) {
-                    shared.add(input);
-                }
-            }
-        }
+        Set<PlanNode> shared = PlanOrder.shared(nodes);
         Set<PlanNode> kept = ObservedPartitions.needingAllRows(nodes, false);
         return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             PlanNode copy = copies.withInputs(node, inputs);

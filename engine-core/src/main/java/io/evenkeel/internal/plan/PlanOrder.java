@@ -51,4 +51,18 @@ public final class PlanOrder {
         }
         return order;
     }
+
+    /** Returns the nodes of a plan that are an input more than once. */
+    public static Set<PlanNode> shared(List<PlanNode> nodes) {
+        Set<PlanNode> read = new HashSet<>();
+        Set<PlanNode> shared = new HashSet<>();
+        for (PlanNode node : nodes) {
+            for (PlanNode input : node.inputs()) {
+                if (!read.add(input)) {
+                    shared.add(input);
+                }
+            }
+        }
+        return shared;
+    }
 }

@@ -173,6 +173,22 @@ final class DistinctCountsTest {
     }
 
     @Test
+    void manyOtherAggregatesAreNotCarriedForEachValue() {
+        Aggregator<Event, Long> pages = countDistinct(Event::page);
+        Dataset<List<Long>> counts = scan().aggregateBy(
+                        pages,
+                        pages.where(e -> e.step() == 2),
+                        count(),
+                        count(Event::page),
+                        count(Event::step),
+                        count((Event e) -> e),
+                        Arrays::<Long>asList);
+
+        assertThat(counts.collect()).containsExactly(List.of(40L, 39L, 6_000L, 6_000L, 6_000L, 6_000L));
+        assertThat(counts.explain()).contains("place states");
+    }
+
+    @Test
     void anImpureConditionIsTestedOncePerRow() {
         var calls = session().longAccumulator("calls");
         Aggregator<Event, Long> visitors = countDistinct(Event::visitor);
