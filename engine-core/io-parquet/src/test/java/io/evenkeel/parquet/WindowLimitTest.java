@@ -112,6 +112,22 @@ final class WindowLimitTest {
                 .isEqualTo(rowsShuffledWithout("EliminatePureCalls"));
     }
 
+    /** Most ranges have only unique keys and are not tested, and a few have a hot one. */
+    @Test
+    void eachRangeOfKeysIsLimitedByItself() {
+        for (String excludedRules : List.of("", "PushWindowLimit")) {
+            try (EngineSession session = EngineSession.builder()
+                    .master("local[1]")
+                    .config("evenkeel.optimizer.excludedRules", excludedRules)
+                    .config("evenkeel.optimizer.subpartitions", "16")
+                    .build()) {
+                Dataset<Ranked> top = ranked(read(session)).withPartitions(2).filter(row -> row.rank() <= 4);
+                assertThat(top.explain()).contains("in 16 subpartitions");
+                assertThat(byId(top.collect())).isEqualTo(expected());
+            }
+        }
+    }
+
     @Test
     void otherReadersOfTheWindowGetAllRows() {
         try (EngineSession session = open("")) {

@@ -95,8 +95,7 @@ public final class WriteSubpartitions {
                 || (operator instanceof ReduceOperator.Pairs && isJoinedInPlace)
                 || operator instanceof ReduceOperator.Group
                 || operator instanceof ReduceOperator.Cogroup
-                || (operator instanceof ReduceOperator.Window window
-                        && window.spec().limit() == null);
+                || operator instanceof ReduceOperator.Window;
         return hashesKeys
                 && reduce.partitions() > 1
                 && reduce.exchanges().stream()

@@ -62,6 +62,7 @@ final class LimitedGroups implements BatchSource {
     private final Batch picked;
     private final int[] groups = new int[Batch.MAX_ROWS];
     private final int[] positions = new int[Batch.MAX_ROWS];
+    private long testedRows;
     private boolean isFull;
     private boolean hasMoreInput = true;
 
@@ -89,7 +90,7 @@ final class LimitedGroups implements BatchSource {
     }
 
     /** Takes over the pairs of the first input, and returns those that remain. The caller closes the result. */
-    static BatchSource of(ReduceInputs inputs, RowOrder order, GroupLimit limit, BatchSource pairs) throws Exception {
+    static LimitedGroups of(ReduceInputs inputs, RowOrder order, GroupLimit limit, BatchSource pairs) throws Exception {
         LimitedGroups limited = new LimitedGroups(inputs, order, limit, pairs);
         try {
             limited.firstPass(GroupByHash.of(inputs.keyType()));
@@ -102,20 +103,24 @@ final class LimitedGroups implements BatchSource {
 
     private void firstPass(GroupByHash keys) throws Exception {
         long judgedRows = JUDGED_ROWS * Math.min(limit.ranks(), JUDGED_RANKS);
-        long rows = 0;
-        while (rows < judgedRows || leading.excluded() >= MIN_DROPPED_SHARE * rows) {
+        while (testedRows < judgedRows || dropsRows()) {
             Batch pairs = input.next();
             if (pairs == null) {
                 hasMoreInput = false;
                 input.close();
                 break;
             }
-            rows += pairs.size();
+            testedRows += pairs.size();
             add(pairs, keys);
             input.recycle();
         }
         memory.shrinkTo(leading.bytes(leading.capacity()));
         secondPass = candidates.read();
+    }
+
+    /** Returns whether enough rows were dropped on arrival to pay for the test. */
+    boolean dropsRows() {
+        return leading.excluded() >= MIN_DROPPED_SHARE * testedRows;
     }
 
     private void add(Batch pairs, GroupByHash keys) throws Exception {

@@ -58,6 +58,9 @@ public final class WindowRecords implements Records<Object> {
     /** The results of the row at {@link #position}, if they have ended a batch. */
     private @Nullable Object @Nullable [] rejected;
 
+    /** Null without a limit, where {@link #groups} has all ranges of keys. */
+    private final @Nullable LimitedRanges ranges;
+
     /** Null at the end. */
     private @Nullable KeyGroups groups;
 
@@ -77,9 +80,8 @@ public final class WindowRecords implements Records<Object> {
         this.batchesSmallPartitions = batchesLargePartitions && partitions == null;
         this.sorter = new RowSorter(inputs, spec);
         this.evaluators = new Evaluator[spec.calls().size()];
-        this.groups = spec.limit() == null
-                ? new KeyGroups(inputs, checksum(inputs, spec))
-                : group(inputs, spec, inputs.batches(0));
+        this.ranges = spec.limit() == null ? null : new LimitedRanges(inputs, spec);
+        this.groups = ranges == null ? new KeyGroups(inputs, checksum(inputs, spec)) : ranges.next();
     }
 
     /** Computes a window over an input that has all rows of its keys. The caller closes the result. */
@@ -98,7 +100,7 @@ public final class WindowRecords implements Records<Object> {
         return new KeyGroups(inputs, rows, limit == null ? inputs.bytes(0) : 0);
     }
 
-    private static UnaryOperator<BatchSource> checksum(ReduceInputs inputs, WindowSpec spec) {
+    static UnaryOperator<BatchSource> checksum(ReduceInputs inputs, WindowSpec spec) {
         ContentOrder content = ContentOrder.ofPeers(spec, inputs);
         return content == null ? UnaryOperator.identity() : content::addingToChecksum;
     }
@@ -205,8 +207,8 @@ public final class WindowRecords implements Records<Object> {
 
     private boolean nextPartition() throws Exception {
         closePartition();
-        KeyGroups remaining = groups;
-        if (remaining == null || !remaining.next()) {
+        KeyGroups remaining = nextGroup();
+        if (remaining == null) {
             close();
             return false;
         }
@@ -230,6 +232,17 @@ public final class WindowRecords implements Records<Object> {
         position = next.start();
         end = next.end();
         return true;
+    }
+
+    /** Returns the groups, moved to the next one; null at the end. */
+    private @Nullable KeyGroups nextGroup() throws Exception {
+        while (groups != null && !groups.next()) {
+            KeyGroups finished = groups;
+            groups = null;
+            finished.close();
+            groups = ranges != null && ranges.hasNext() ? ranges.next() : null;
+        }
+        return groups;
     }
 
     private void closePartition() throws IOException {
