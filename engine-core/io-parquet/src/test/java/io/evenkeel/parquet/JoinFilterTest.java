@@ -32,6 +32,9 @@ final class JoinFilterTest {
     private static final LocalDate MAY = LocalDate.of(2026, 5, 1);
     private static final Set<String> COUNTRIES = Set.of("c1", "c3");
 
+    /** Stands for a constant that executors may not share with the driver. */
+    private static final String CONFIGURED = System.getProperty("evenkeel.test.category", "k1");
+
     record Sale(long id, Integer customer, int product, LocalDate day, BigDecimal price) {}
 
     record Customer(int id, String country, String note) {}
@@ -174,6 +177,31 @@ final class JoinFilterTest {
         long rows = bought(false).filter(b -> b.sale().id() < 100).count();
         assertThat(rows).isPositive();
         assertThat(SHUFFLED.get()).isBetween(rows, 100L + CUSTOMERS.size());
+    }
+
+    /** Its copies accept every row. */
+    private static final class TransientBound implements SerializablePredicate<Line> {
+        private static final long serialVersionUID = 1L;
+
+        private final transient int bound;
+
+        TransientBound(int bound) {
+            this.bound = bound;
+        }
+
+        @Override
+        public boolean test(Line line) {
+            return line.sale().id() >= bound;
+        }
+    }
+
+    @Test
+    void valuesThatMayDifferInTasksAreNotPushed() throws Exception {
+        check(false, 0, l -> CONFIGURED.equals(l.category()));
+
+        Dataset<Line> rows = lines(false).filter(new TransientBound(1_000));
+        assertThat(pushedFilters(rows)).isZero();
+        assertThat(rows.count()).isEqualTo(expected(false, l -> true).size());
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -18,6 +19,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Proves from bytecode that the content of a static final field never changes. Thread-safe. */
 final class ConstantFields {
@@ -32,7 +34,42 @@ final class ConstantFields {
     private static final Set<String> FILLING =
             Stream.concat(JdkCalls.LOOKUPS.stream(), Stream.of("put", "add")).collect(Collectors.toUnmodifiableSet());
 
+    /** The classes whose methods depend only on their arguments, except those that read the clock or a property. */
+    private static final Pattern LITERAL_CLASSES = Pattern.compile(
+            "java/(util/(Set|List)|math/BigDecimal|lang/(Integer|Long)|time/(LocalDate|LocalDateTime|Instant|Duration))");
+
+    private static final Set<String> ENVIRONMENT = Set.of("now", "getInteger", "getLong");
+
     private ConstantFields() {}
+
+    /** Returns whether the field is computed from literals alone, so that it has the same value in every JVM. */
+    static boolean isLiteral(Field field) {
+        List<AbstractInsnNode> stores = stores(field);
+        if (stores.size() != 1) {
+            return false;
+        }
+        AbstractInsnNode at = stores.get(0).getPrevious();
+        while (at != null && isLiteralStep(at)) {
+            at = at.getPrevious();
+        }
+        // The statement before it ends here, unless that assignment is an operand.
+        return at == null
+                || (at.getOpcode() == Opcodes.PUTSTATIC
+                        && at.getPrevious().getOpcode() != Opcodes.DUP
+                        && at.getPrevious().getOpcode() != Opcodes.DUP2);
+    }
+
+    private static boolean isLiteralStep(AbstractInsnNode step) {
+        if (step instanceof MethodInsnNode call) {
+            return LITERAL_CLASSES.matcher(call.owner).matches() && !ENVIRONMENT.contains(call.name);
+        } else if (step instanceof TypeInsnNode type) {
+            return step.getOpcode() == Opcodes.ANEWARRAY || type.desc.equals("java/math/BigDecimal");
+        }
+        // The lowest opcodes push constants, and labels have none.
+        return step.getOpcode() <= Opcodes.LDC
+                || step.getOpcode() == Opcodes.DUP
+                || step.getOpcode() == Opcodes.AASTORE;
+    }
 
     /** Returns whether the field is assigned the result of {@code Set.of} or the like. */
     static boolean isImmutableCollection(Field field) {

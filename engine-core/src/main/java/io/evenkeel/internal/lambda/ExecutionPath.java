@@ -79,23 +79,34 @@ final class ExecutionPath {
     /** The instructions that are left, shared by all paths. */
     private final int[] budget;
 
-    private ExecutionPath(InputShape rows, List<Boolean> answers, int[] budget, boolean isTraced) {
-        this.expressions = isTraced ? new ExpressionBuilder(this) : null;
+    /** What a path is followed for. */
+    enum Purpose {
+        DECISION,
+        /** A decision that also holds for the copies of the function in other JVMs. */
+        PORTABLE_DECISION,
+        TRACE
+    }
+
+    final Purpose purpose;
+
+    private ExecutionPath(InputShape rows, List<Boolean> answers, int[] budget, Purpose purpose) {
+        this.purpose = purpose;
+        this.expressions = purpose == Purpose.TRACE ? new ExpressionBuilder(this) : null;
         this.findings = new Findings(rows, null, this);
         this.answers = new ArrayList<>(answers);
         this.budget = budget;
     }
 
     /** Returns the decision of the predicate that {@code interpreter} interprets. */
-    static Decision explore(InputShape rows, Function<Findings, Analysis> interpreter) {
-        return new ExecutionPath(rows, List.of(), new int[] {BUDGET}, false).explore(rows, interpreter, 0);
+    static Decision explore(InputShape rows, Purpose purpose, Function<Findings, Analysis> interpreter) {
+        return new ExecutionPath(rows, List.of(), new int[] {BUDGET}, purpose).explore(rows, interpreter, 0);
     }
 
     /** Follows this path, and then the other side of each test after the {@code prescribed} ones. */
     private Decision explore(InputShape rows, Function<Findings, Analysis> interpreter, int prescribed) {
         Decision decision = budget[0] < 0 ? Outcome.UNKNOWN : outcome(interpreter.apply(findings));
         for (int test = tests.size() - 1; test >= prescribed; test--) {
-            ExecutionPath other = new ExecutionPath(rows, answers.subList(0, test), budget, false);
+            ExecutionPath other = new ExecutionPath(rows, answers.subList(0, test), budget, purpose);
             other.answers.add(false);
             decision = Branch.of(tests.get(test), decision, other.explore(rows, interpreter, test + 1));
         }
@@ -112,7 +123,7 @@ final class ExecutionPath {
             @Nullable Traversed list,
             List<Boolean> answers,
             Function<Findings, Analysis> interpreter) {
-        ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, true);
+        ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, Purpose.TRACE);
         ListTraversal traversal = list == null ? null : new ListTraversal(path, list);
         path.traversal = traversal;
         Analysis analysis = interpreter.apply(path.findings);
@@ -230,7 +241,8 @@ final class ExecutionPath {
             return new Computed(owner);
         }
         boolean isConstant = Modifier.isFinal(field.getModifiers())
-                && (owner == context || ClassFiles.isJdk(owner) || isInitialized(owner));
+                && (owner == context || ClassFiles.isJdk(owner) || isInitialized(owner))
+                && (purpose != Purpose.PORTABLE_DECISION || ClassFiles.isJdk(owner) || ConstantFields.isLiteral(field));
         try {
             return isConstant && field.trySetAccessible() ? findings.captured(field.get(null), field.getType()) : null;
         } catch (IllegalAccessException e) {

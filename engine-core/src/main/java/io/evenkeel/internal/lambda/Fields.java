@@ -84,11 +84,12 @@ final class Fields {
         if (!isFinal && !(owner instanceof Instance instance && instance.isLocal())) {
             findings.impure("reads the mutable field " + access.name);
         }
-        // A decision is used only with the copy of the function that it was made for.
+        // Unless it is portable, a path is used only with the copy of the function that it was made for.
         if (field != null
                 && isFinal
                 && owner instanceof Captured holder
-                && (findings.path != null || survivesSerialization(holder, field))) {
+                && ((findings.path != null && findings.path.purpose != ExecutionPath.Purpose.PORTABLE_DECISION)
+                        || survivesSerialization(holder, field))) {
             try {
                 field.setAccessible(true);
                 return findings.captured(field.get(holder.object()), type);

@@ -8,6 +8,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
+import io.evenkeel.internal.lambda.ExecutionPath.Purpose;
 import io.evenkeel.internal.lambda.Value.Captured;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
@@ -96,24 +97,36 @@ public final class LambdaAnalyzer {
 
     /** Returns the tests by which a predicate decides on rows of a shape. */
     public static Decision decision(SerializablePredicate<?> predicate, InputShape rows) {
-        return decision(predicate, rows, () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES));
+        return decision(predicate, rows, Purpose.DECISION, () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES));
+    }
+
+    /**
+     * Does the same at the driver, for the copies of the predicate that tasks will have. Their transient fields may
+     * differ, and so may static constants that come from the environment.
+     */
+    public static Decision portableDecision(SerializablePredicate<?> predicate, InputShape rows) {
+        return decision(
+                predicate,
+                rows,
+                Purpose.PORTABLE_DECISION,
+                () -> FunctionKey.forAnalysis(predicate, MAX_CACHED_VALUES));
     }
 
     /** Does the same for a predicate that holds a row, which no cache may retain. */
     public static Decision uncachedDecision(SerializablePredicate<?> predicate, InputShape rows) {
-        return decision(predicate, rows, Optional::empty);
+        return decision(predicate, rows, Purpose.DECISION, Optional::empty);
     }
 
     private static Decision decision(
-            SerializablePredicate<?> predicate, InputShape rows, Supplier<Optional<FunctionKey>> key) {
+            SerializablePredicate<?> predicate, InputShape rows, Purpose purpose, Supplier<Optional<FunctionKey>> key) {
         Function<Findings, Analysis> onPath =
                 findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), () -> findings);
         return cached(
                 DECISIONS,
                 key,
-                List.of(rows),
+                List.of(rows, purpose),
                 cause -> Decision.Outcome.UNKNOWN,
-                () -> ExecutionPath.explore(rows, onPath));
+                () -> ExecutionPath.explore(rows, purpose, onPath));
     }
 
     /** Returns the path that a function takes for rows of a shape, given the answers to its first tests. */

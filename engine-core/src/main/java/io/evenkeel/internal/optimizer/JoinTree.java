@@ -100,7 +100,10 @@ record JoinTree(PlanNode node, ValueShape shape, Map<Integer, JoinTree> inputs) 
             } else if (pipe.operator() instanceof FilterOperator<?> filter) {
                 JoinTree input = of(pipe.input());
                 return above(
-                        pipe, input.shape, input, isTotal(LambdaAnalyzer.decision(filter.predicate(), input.shape)));
+                        pipe,
+                        input.shape,
+                        input,
+                        isTotal(LambdaAnalyzer.portableDecision(filter.predicate(), input.shape)));
             } else if (pipe.operator() instanceof NameOperator) {
                 JoinTree input = of(pipe.input());
                 return above(pipe, input.shape, input, true);

@@ -116,7 +116,7 @@ final class PushFilterThroughJoin extends OptionalRule {
         if (!tree.hasJoin()) {
             return filter;
         }
-        Decision decision = LambdaAnalyzer.decision(predicate, tree.shape());
+        Decision decision = LambdaAnalyzer.portableDecision(predicate, tree.shape());
         PlanNode rows = tree.withLeaves(
                 leaf -> ImpliedPredicate.of(decision, leaf.shape())
                         .map(implied -> filtered(leaf.node(), implied, filter))

@@ -58,7 +58,7 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
         if (selected == null) {
             return Optional.empty();
         }
-        Decision decision = LambdaAnalyzer.decision(filter, selected);
+        Decision decision = LambdaAnalyzer.portableDecision(filter, selected);
         for (int call = 0; call < calls.size(); call++) {
             long last = lastRank(decision, rank(call), 1, Long.MAX_VALUE);
             if (last <= MAX_RANKS) {
