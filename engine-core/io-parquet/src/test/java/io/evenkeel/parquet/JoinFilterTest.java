@@ -9,6 +9,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -195,9 +196,27 @@ final class JoinFilterTest {
         }
     }
 
+    /** Each copy has a lower bound than its original. */
+    record HalvedBound(int bound) implements Serializable {
+        HalvedBound {
+            bound /= 2;
+        }
+    }
+
+    enum Tier {
+        GOLD;
+
+        final int bound = Integer.getInteger("evenkeel.test.bound", 5);
+    }
+
     @Test
     void valuesThatMayDifferInTasksAreNotPushed() throws Exception {
         check(false, 0, l -> CONFIGURED.equals(l.category()));
+        Tier tier = Tier.GOLD;
+        check(false, 0, l -> l.sale().id() < tier.bound);
+        HalvedBound halved = new HalvedBound(1_000);
+        assertThat(lines(false).filter(l -> l.sale().id() >= halved.bound()).count())
+                .isEqualTo(expected(false, l -> l.sale().id() >= 250).size());
 
         Dataset<Line> rows = lines(false).filter(new TransientBound(1_000));
         assertThat(pushedFilters(rows)).isZero();

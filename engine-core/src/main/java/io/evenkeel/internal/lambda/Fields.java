@@ -84,12 +84,7 @@ final class Fields {
         if (!isFinal && !(owner instanceof Instance instance && instance.isLocal())) {
             findings.impure("reads the mutable field " + access.name);
         }
-        // Unless it is portable, a path is used only with the copy of the function that it was made for.
-        if (field != null
-                && isFinal
-                && owner instanceof Captured holder
-                && ((findings.path != null && findings.path.purpose != ExecutionPath.Purpose.PORTABLE_DECISION)
-                        || survivesSerialization(holder, field))) {
+        if (field != null && isFinal && owner instanceof Captured holder && isKnown(holder, field)) {
             try {
                 field.setAccessible(true);
                 return findings.captured(field.get(holder.object()), type);
@@ -161,6 +156,19 @@ final class Fields {
         } catch (IllegalAccessException e) {
             return new Computed(constant.getType());
         }
+    }
+
+    /** Returns whether a final field has its present value in each copy of the function that the result is used for. */
+    private boolean isKnown(Captured holder, Field field) {
+        if (findings.path == null) {
+            return survivesSerialization(holder, field);
+        } else if (findings.path.purpose != ExecutionPath.Purpose.PORTABLE_DECISION) {
+            return true; // it is used only with this copy
+        }
+        // An enum is sent by its name, and deserializing a record calls its constructor again.
+        return survivesSerialization(holder, field)
+                && !(holder.object() instanceof Enum<?>)
+                && (!holder.type().isRecord() || RecordShape.isPlain(holder.type()));
     }
 
     /** The driver and the executors analyse different copies of a function, which must have the same behaviour. */
