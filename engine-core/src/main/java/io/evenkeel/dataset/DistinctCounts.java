@@ -114,7 +114,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
                 || !others.stream().allMatch(part -> Purity.isPure(part.input()));
     }
 
-    /** Returns the indexes of the parts that are aggregated together, each time with the counts of at most one field. */
+    /** Returns the indexes of the parts that are aggregated together, with the counts of at most one field. */
     private static List<List<Integer>> branches(
             List<Part> parts, List<List<Integer>> byField, boolean separatesOthers) {
         List<Integer> first = new ArrayList<>(indexes(parts, part -> !isDistinct(part)));
@@ -148,7 +148,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         return aggregate(all, GroupedColumns.KEY, GroupedColumns.VALUE, DistinctCount.COLLECTING, isGlobal);
     }
 
-    /** Drops the rows that satisfy the condition of none of some counts of one field. */
+    /** Drops the rows for which all of some counts of one field return null. */
     private PlanNode countedRows(PlanNode rows, List<Part> counts) {
         if (counts.stream()
                 .anyMatch(count -> !FieldOrigin.of(count.input(), rows).isConditional())) {
@@ -159,7 +159,7 @@ record DistinctCounts(EngineSession session, CallSite site, boolean isGlobal) {
         return new PipeNode(session.newNode(), site, rows, filter, Determinism.DETERMINATE);
     }
 
-    /** Returns the function of the value that some counts of one field have for a row, or of null if none has one. */
+    /** Returns the function of the field that some counts share. It returns null where all of them do. */
     private static SerializableFunction<Object, Object> countedField(PlanNode rows, List<Part> counts) {
         List<SerializableFunction<Object, Object>> inputs =
                 counts.stream().map(Part::input).toList();

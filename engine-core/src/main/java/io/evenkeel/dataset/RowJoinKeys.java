@@ -117,7 +117,7 @@ final class RowJoinKeys {
         }
     }
 
-    /** Applies a key function to an example, in which each string that it reads as an enum becomes a constant's name. */
+    /** Applies a key function to an example. Each string that it reads as an enum becomes a constant's name. */
     private static Object keyOf(Row example, SerializableFunction<?, ?> function) throws Exception {
         try {
             return Projections.untyped(function).apply(example);

@@ -26,7 +26,7 @@ final class DocumentationTest {
     /** The test that runs the Java examples of a page. */
     private static final Map<String, String> TESTS = Map.ofEntries(
             Map.entry("README.md", "examples/src/test/java/io/evenkeel/examples/DocumentationTest.java"),
-            Map.entry("docs/cookbook.md", "examples/src/test/java/io/evenkeel/examples/CookbookTest.java"),
+            Map.entry("docs/cookbook.md", "engine-core/io-parquet/src/test/java/io/evenkeel/parquet/CookbookTest.java"),
             Map.entry("docs/files.md", "engine-core/io-parquet/src/test/java/io/evenkeel/parquet/FilesGuideTest.java"),
             Map.entry("docs/kafka.md", "engine-core/io-kafka/src/test/java/io/evenkeel/kafka/KafkaGuideTest.java"),
             Map.entry("docs/memory.md", OF_SCHEDULER + "local/MemoryGuideTest.java"),

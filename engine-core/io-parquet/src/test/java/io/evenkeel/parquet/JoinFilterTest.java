@@ -321,7 +321,7 @@ final class JoinFilterTest {
                 .isEqualTo(SALES.stream().filter(s -> s.product() % 5 == 2).count());
     }
 
-    /** The rows with a null key are dealt out in turn, so dropping some would move others to another partition. */
+    /** Null keys are distributed round-robin, so dropping some rows would move others to another partition. */
     @Test
     void rowsThatAreNumberedKeepTheirPartitions() {
         List<Long> numbers = bought(true)

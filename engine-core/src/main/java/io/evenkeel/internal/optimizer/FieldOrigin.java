@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the results of a function come from, as far as its bytecode shows. Immutable.
  *
- * @param path the accessors of the part of the row that it returns unless it returns null; null if there is no such part
+ * @param path the accessors of the only part of the row that it returns besides null; null if there is none
  * @param isConditional whether it has a branch that returns null, like SQL's {@code CASE} without {@code ELSE}
  */
 public record FieldOrigin(@Nullable List<String> path, boolean isConditional) {

@@ -144,7 +144,7 @@ final class ImpliedPredicate {
         };
     }
 
-    /** Returns null for an unsupported type. Each type has its own lambda, so that the analysis knows what is called. */
+    /** Returns null for an unsupported type. Each type has its own lambda, so the analysis knows what it calls. */
     private static @Nullable SerializablePredicate<Object> comparison(Decision.Compared test) {
         Class<?> type = test.value().valueType();
         Object constant = test.constant();

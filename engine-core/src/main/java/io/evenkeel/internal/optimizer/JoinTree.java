@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The joins, maps and filters above which a row may be dropped as well as below: their functions are pure and cannot
+ * The joins, maps and filters through which a filter may be pushed down: their functions are pure and cannot
  * throw, and dropping an input row drops just the output rows that contain it. Any other node is a leaf. A node that
  * is read twice, as in a self join, occurs twice. Immutable.
  *

@@ -1,4 +1,4 @@
-package io.evenkeel.examples;
+package io.evenkeel.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
