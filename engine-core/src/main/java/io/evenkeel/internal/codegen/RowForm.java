@@ -39,12 +39,9 @@ public sealed interface RowForm extends InputShape {
     }
 
     /** Returns the form of a part of a function's input, or null if it has no columns of its own. */
+    @Override
     default @Nullable RowForm find(Value.Input input) {
-        RowForm form = this;
-        for (String accessor : input.path()) {
-            form = form == null ? null : form.part(accessor);
-        }
-        return form;
+        return (RowForm) InputShape.super.find(input);
     }
 
     /** Returns the forms that it is made of; none for a column. */

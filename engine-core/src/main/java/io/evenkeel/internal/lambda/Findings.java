@@ -306,10 +306,6 @@ final class Findings {
 
     @Nullable
     InputShape shapeOf(Input input) {
-        InputShape shape = rows;
-        for (String accessor : input.path()) {
-            shape = shape == null ? null : shape.part(accessor);
-        }
-        return shape;
+        return rows == null ? null : rows.find(input);
     }
 }

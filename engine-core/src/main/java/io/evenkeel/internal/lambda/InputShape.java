@@ -47,6 +47,15 @@ public interface InputShape extends ClassScopedCache.Key {
     @Nullable
     InputShape part(String accessor);
 
+    /** Returns the shape of a part of a function's input, or null if it is unknown. */
+    default @Nullable InputShape find(Value.Input input) {
+        InputShape shape = this;
+        for (String accessor : input.path()) {
+            shape = shape == null ? null : shape.part(accessor);
+        }
+        return shape;
+    }
+
     /** Returns whether the values are {@code Row}s with this column, which holds the values of its part without a conversion. */
     default boolean hasTypedColumn(String name) {
         return false;

@@ -5,7 +5,6 @@ import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
 import io.evenkeel.internal.optimizer.rule.RuleName;
-import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
@@ -14,7 +13,6 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
-import io.evenkeel.internal.plan.UnionNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,12 +74,10 @@ final class BroadcastSmallSide extends OptionalRule {
         if (nodes.stream().noneMatch(InPlaceReductions::isShufflingJoin)) {
             return plan;
         }
-        Set<PlanNode> observed = ObservedPartitions.of(
+        Set<PlanNode> observed = ObservedPartitions.byOperators(
                 nodes,
-                request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES,
-                BroadcastSmallSide::observesInputs);
-        Set<PlanNode> counted = ObservedPartitions.of(
-                nodes, request.sight() != PartitionVisibility.NONE, BroadcastSmallSide::observesInputs);
+                request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
+        Set<PlanNode> counted = ObservedPartitions.byOperators(nodes, request.sight() != PartitionVisibility.NONE);
         Map<PlanNode, PlanNode> joinBelow = new HashMap<>();
         nodes.forEach(
                 node -> InPlaceReductions.joinBelowAggregation(node).ifPresent(join -> joinBelow.put(node, join)));
@@ -171,22 +167,6 @@ final class BroadcastSmallSide extends OptionalRule {
             }
             return computed.shuffleJoin(node, inputs).orElseGet(() -> copies.withInputs(node, inputs));
         });
-    }
-
-    /** Returns whether a node depends on the partitions of its inputs, given whether its own are observed. */
-    static boolean observesInputs(PlanNode node, boolean isObserved) {
-        if (node instanceof ExchangeNode exchange) {
-            return !(exchange.partitioning() instanceof Partitioning.Hash
-                    || exchange.partitioning() instanceof Partitioning.Range);
-        }
-        if (InPlaceReductions.joinBelowAggregation(node).isPresent()) {
-            return false;
-        }
-        if (node instanceof CacheNode cache && cache.isReplaceable()) {
-            return isObserved;
-        }
-        return isObserved
-                || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));
     }
 
     /** Returns whether the engine chose the partitions of a join. */

@@ -1,10 +1,13 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.plan.CacheNode;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.UnionNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +34,27 @@ final class ObservedPartitions {
             }
         }
         return observed;
+    }
+
+    /** Returns the nodes whose rows must stay in their partitions, for the action or for an operator. */
+    static Set<PlanNode> byOperators(List<PlanNode> nodes, boolean isRootObserved) {
+        return of(nodes, isRootObserved, ObservedPartitions::observesInputs);
+    }
+
+    /** Returns whether a node depends on the partitions of its inputs, given whether its own are observed. */
+    private static boolean observesInputs(PlanNode node, boolean isObserved) {
+        if (node instanceof ExchangeNode exchange) {
+            return !(exchange.partitioning() instanceof Partitioning.Hash
+                    || exchange.partitioning() instanceof Partitioning.Range);
+        }
+        if (InPlaceReductions.joinBelowAggregation(node).isPresent()) {
+            return false;
+        }
+        if (node instanceof CacheNode cache && cache.isReplaceable()) {
+            return isObserved;
+        }
+        return isObserved
+                || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));
     }
 
     /**

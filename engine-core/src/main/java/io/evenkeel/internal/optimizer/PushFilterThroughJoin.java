@@ -86,7 +86,7 @@ final class PushFilterThroughJoin extends OptionalRule {
     private PlanNode rewrite(List<PlanNode> nodes, Request request) {
         Set<PlanNode> kept = ObservedPartitions.needingAllRows(nodes, request.sight() == PartitionVisibility.NUMBERS);
         // An outer join distributes null keys round-robin, so their partitions depend on the rows before them.
-        kept.addAll(ObservedPartitions.of(nodes, false, BroadcastSmallSide::observesInputs));
+        kept.addAll(ObservedPartitions.byOperators(nodes, false));
         Set<PlanNode> irreplaceable = new HashSet<>(nodes);
         irreplaceable.removeAll(fixedNodes.replaceable(nodes));
         Set<PlanNode> shared = PlanOrder.shared(nodes);

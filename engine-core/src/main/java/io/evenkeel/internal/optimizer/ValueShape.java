@@ -68,14 +68,8 @@ record ValueShape(
 
     /** Returns the shape of the result of a function that was analysed for this shape. */
     ValueShape after(Value result, IntSupplier ids) {
-        if (result instanceof Value.Input input) {
-            ValueShape part = this;
-            for (String accessor : input.path()) {
-                part = part == null ? null : part.part(accessor);
-            }
-            if (part != null) {
-                return part;
-            }
+        if (result instanceof Value.Input input && find(input) instanceof ValueShape part) {
+            return part;
         } else if (result instanceof Value.Struct struct && struct.type().isRecord()) {
             RecordComponent[] components = struct.type().getRecordComponents();
             Map<String, ValueShape> fields = new LinkedHashMap<>();

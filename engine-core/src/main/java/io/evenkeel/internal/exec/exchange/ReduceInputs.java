@@ -190,6 +190,11 @@ public final class ReduceInputs {
         return ranges;
     }
 
+    /** Returns the views that a grouping processes in turn: the key ranges if that is the order of its groups. */
+    public List<ReduceInputs> groupingRanges() {
+        return ordersGroupsByPartitionHash ? byKeyRange() : List.of(this);
+    }
+
     /** Returns whether this range of keys follows one that is not much larger, so that it can take over its table. */
     public boolean mayReuseTable() {
         return mayReuseTable;

@@ -6,7 +6,6 @@ import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -28,7 +27,7 @@ final class GroupsByRange implements GroupCursor {
     GroupsByRange(ReduceInputs inputs, GroupSchema schema, UnaryOperator<BatchSource> observer) throws IOException {
         this.schema = schema;
         this.observer = observer;
-        this.ranges = (inputs.ordersGroupsByPartitionHash() ? inputs.byKeyRange() : List.of(inputs)).iterator();
+        this.ranges = inputs.groupingRanges().iterator();
         this.groups = group(ranges.next());
     }
 

@@ -126,11 +126,7 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
     /** Returns where a result of {@code select} has the ranks; null if nothing is known about it. */
     private static @Nullable InputShape shapeOf(Value result, InputShape output) {
         if (result instanceof Value.Input input) {
-            InputShape part = output;
-            for (String accessor : input.path()) {
-                part = part == null ? null : part.part(accessor);
-            }
-            return part instanceof RowForm.Column ? part : null;
+            return output.find(input) instanceof RowForm.Column column ? column : null;
         }
         if (!(result instanceof Value.Struct struct)) {
             return null;

@@ -4,7 +4,6 @@ import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.KeyGroups;
 import io.evenkeel.internal.vector.BatchSource;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -21,7 +20,7 @@ final class LimitedRanges {
 
     LimitedRanges(ReduceInputs inputs, WindowSpec spec) {
         this.spec = spec;
-        this.ranges = (inputs.ordersGroupsByPartitionHash() ? inputs.byKeyRange() : List.of(inputs)).iterator();
+        this.ranges = inputs.groupingRanges().iterator();
     }
 
     boolean hasNext() {
@@ -32,6 +31,7 @@ final class LimitedRanges {
     KeyGroups next() throws Exception {
         ReduceInputs range = ranges.next();
         long bytes = range.bytes(0);
+        // Which rows a limit drops depends on memory, so the checksum comes first.
         BatchSource pairs = WindowRecords.checksum(range, spec).apply(range.batches(0));
         if (bytes <= untestedBytes) {
             return new KeyGroups(range, pairs, bytes);

@@ -89,15 +89,9 @@ public final class WindowRecords implements Records<Object> {
         return new WindowRecords(inputs, spec, null);
     }
 
-    /** Reads and closes the pairs of the first input, and returns their groups. */
+    /** Reads and closes the pairs of a split partition, which has no limit, and returns their groups. */
     static KeyGroups group(ReduceInputs inputs, WindowSpec spec, BatchSource pairs) throws Exception {
-        // Which rows a limit drops depends on memory, so the checksum comes first.
-        BatchSource rows = checksum(inputs, spec).apply(pairs);
-        GroupLimit limit = spec.limit();
-        if (limit != null) {
-            rows = LimitedGroups.of(inputs, spec.order(), limit, rows);
-        }
-        return new KeyGroups(inputs, rows, limit == null ? inputs.bytes(0) : 0);
+        return new KeyGroups(inputs, checksum(inputs, spec).apply(pairs), inputs.bytes(0));
     }
 
     static UnaryOperator<BatchSource> checksum(ReduceInputs inputs, WindowSpec spec) {
