@@ -74,6 +74,9 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         if (Runtime.version().feature() < 25) {
             options.addAll(LIGHT_PROFILING);
         }
+        if (Runtime.version().feature() == 17) {
+            options.add("-XX:InlineFrequencyCount=40000");
+        }
         if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
             options.addAll(YOUNG);
         }
