@@ -114,6 +114,22 @@ final class TaskWavesTest {
     }
 
     @Test
+    void aJoinWithARuntimeFilterFillsItsWaves() {
+        try (EngineSession shuffling = open("BroadcastSmallSide")) {
+            Dataset<Sale> some = read(shuffling).filter(sale -> sale.key() == 0);
+            Dataset<Sale> joined = read(shuffling).join(some, Sale::id, Sale::id, (sale, same) -> sale);
+
+            ParquetFiles.write(joined, directory.resolve("joined").toString()).saveRecords(Sale.class);
+            assertThat(tasksPerStage()).endsWith(6L);
+            started.clear();
+
+            assertThat(joined.collect()).hasSize(44_000).allMatch(sale -> sale.key() == 0);
+            assertThat(tasksPerStage()).hasSize(1);
+            assertThat(joined.explain()).contains("FillLastWave", "AddRuntimeFilter");
+        }
+    }
+
+    @Test
     void aShuffleThatHasRunKeepsItsPartitions() {
         Dataset<Total> totals = totals(counts(sales));
         assertThat(totals.collect()).hasSize(KEYS);

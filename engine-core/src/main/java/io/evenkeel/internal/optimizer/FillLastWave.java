@@ -74,13 +74,18 @@ final class FillLastWave extends OptionalRule {
         }
         Set<PlanNode> observed =
                 ObservedPartitions.of(nodes, false, (node, isObserved) -> isObserved || !takesAnyPartitions(node));
-        return fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
+        PlanNode rewritten = fixedNodes.rewriteOthers(nodes, (node, inputs) -> {
             boolean resizes = node instanceof ReduceNode
                     && Collections.disjoint(observed, node.inputs())
                     && (inputs.stream().map(resized::get).allMatch(executed::contains)
                             || (writesFiles && pays(node) && inputs.stream().allMatch(this::mayResize)));
             return copies.withInputs(node, resizes ? resize(inputs) : inputs);
         });
+        if (!request.isExplain()) {
+            // The final plan may have a copy of an exchange with a runtime filter in its place.
+            request.onExecution(finalPlan -> markExecuted(rewritten));
+        }
+        return rewritten;
     }
 
     private static boolean takesAnyPartitions(PlanNode node) {

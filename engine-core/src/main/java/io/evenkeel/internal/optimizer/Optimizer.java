@@ -44,8 +44,8 @@ public final class Optimizer {
                 pruneColumns,
                 new PushWindowLimit(context, new NodeCopies(context, joins), fixed),
                 broadcastSmallSide,
-                new AddRuntimeFilter(context, estimates, joins, fixed),
                 fillLastWave,
+                new AddRuntimeFilter(context, estimates, joins, fixed),
                 assignSampleOffsets);
     }
 
