@@ -70,7 +70,10 @@ public record WorkPlan(
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
                 RowAssembler assembler =
                         read.components() == null ? records.assembler() : records.assembler(read.components());
-                late.put(i, new LateValues(records.form(), assembler, work.value(), input.function(), read.part()));
+                RowForm part = input.function() instanceof PrunedParts some && values.part() != null
+                        ? values.part().only(some.read())
+                        : read.part();
+                late.put(i, new LateValues(records.form(), assembler, work.value(), input.function(), part));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnused && !late.containsKey(i);
             boolean isVectorized = isCalled && isNumberOfObjects(records, input, values, read);

@@ -481,6 +481,14 @@ public final class Dictionary {
                 bytes, offsets[id], offsets[id + 1], other.bytes, other.offsets[otherId], other.offsets[otherId + 1]);
     }
 
+    /** Returns whether an entry has the bytes of a range. */
+    boolean isEqual(int id, byte[] other, int offset, int length) {
+        return length(id) == length
+                && (length >= Long.BYTES
+                        ? Words.areEqual(bytes, offsets[id], other, offset, length)
+                        : Arrays.equals(bytes, offsets[id], offsets[id + 1], other, offset, offset + length));
+    }
+
     /** Returns whether two overlapping words cover an entry, which is cheaper than a call. */
     private static boolean isTwoWords(int length) {
         return length >= Long.BYTES && length <= 2 * Long.BYTES;

@@ -35,6 +35,7 @@ public final class StoredValues {
     private byte[][] pages = {};
     private int pageCount;
     private long pageBytes;
+    private long appended;
 
     /** The page that is being filled, and its free range. */
     private int current;
@@ -60,6 +61,11 @@ public final class StoredValues {
         return longest;
     }
 
+    /** Returns the number of values that take up memory. */
+    public long count() {
+        return appended + repeated.dictionary().size() - 1;
+    }
+
     /** Returns an estimate of the memory. The dictionary grows by doubling. */
     public long bytes() {
         return pageBytes + 2 * repeated.bytes();
@@ -80,7 +86,8 @@ public final class StoredValues {
         return length <= capacity - used ? bytes : bytes + length + nextPageBytes();
     }
 
-    private boolean isDeduplicated(Dictionary source) {
+    /** Returns whether a value of a dictionary is stored only once, however often it is added. */
+    public boolean isDeduplicated(Dictionary source) {
         return source.size() == 1 || (!source.isFlat() && repeated.bytes() < MAX_DICTIONARY_BYTES);
     }
 
@@ -100,9 +107,17 @@ public final class StoredValues {
         return words;
     }
 
+    /** Returns whether a word and an id stand for the same value. Neither may be that of null. */
+    public boolean isEqual(long word, Dictionary source, int id) {
+        return word < 0
+                ? source.isEqual(id, page(word), offset(word), length(word))
+                : source.isEqual(id, repeated.dictionary(), (int) word);
+    }
+
     private long append(Dictionary source, int id) {
         int length = source.length(id);
         longest = Math.max(longest, length);
+        appended++;
         if (length >= capacity - used) {
             if (length > maxPageBytes / 8) {
                 int page = addPage(new byte[length]);

@@ -43,7 +43,7 @@ public final class GroupTable {
     /** Null unless a state starts as the first value. */
     private final @Nullable ValueColumns firstValues;
 
-    /** Null unless the combiner is a reduce function that may be compiled. */
+    /** Null unless the combiner consists of functions that may be compiled. */
     private final @Nullable Reduction reduction;
 
     /** Null until the first key arrives. */
@@ -60,15 +60,14 @@ public final class GroupTable {
     private @Nullable Batch transientKeys;
 
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
-        this(combiner, codecs, Compiled.REDUCE, SpareArrays.NONE);
+        this(combiner, codecs, Compiled.ALL, SpareArrays.NONE);
     }
 
     /** The functions of a combiner that may be compiled into a {@link Reduction}. */
     enum Compiled {
         NONE,
-        /** One that both adds and merges. */
-        REDUCE,
-        /** Any that merges. No values may be added to the table. */
+        ALL,
+        /** The one that merges. No values may be added to the table. */
         MERGE
     }
 
@@ -78,9 +77,10 @@ public final class GroupTable {
         this.codecs = codecs;
         if (combiner instanceof ObjectCombiner<Object, Object> own) {
             ValueColumns values = new ValueColumns(codecs);
-            boolean isCompiled = compiled == Compiled.MERGE || (compiled == Compiled.REDUCE && own.isReduce());
+            boolean folds = compiled == Compiled.ALL && !own.isReduce();
             this.firstValues = own.create() instanceof SameValue ? values : null;
-            this.reduction = isCompiled && !comparesRanks(own) ? new Reduction(own, values, codecs) : null;
+            this.reduction =
+                    compiled == Compiled.NONE || comparesRanks(own) ? null : new Reduction(own, folds, values, codecs);
         } else {
             this.firstValues = null;
             this.reduction = null;
@@ -91,7 +91,7 @@ public final class GroupTable {
     }
 
     private GroupedAccumulator<Object, Object> newStates() {
-        return reduction == null || reduction.hasGivenUp() ? newStates(combiner) : new GroupedReduction(reduction);
+        return reduction == null || reduction.hasGivenUp() ? newStates(combiner) : reduction.newStates();
     }
 
     private GroupedAccumulator<Object, Object> newStates(Combiner<Object, Object> of) {

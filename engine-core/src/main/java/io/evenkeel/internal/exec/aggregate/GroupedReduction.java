@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * The states of a reduce function. They become {@link ReducedRows} with the first batch of columns, and objects again
  * for good when a row needs a call of the function. Either way the rows of a group are reduced one by one and in order.
  */
-final class GroupedReduction extends GroupedAccumulator<Object, Object> {
+sealed class GroupedReduction extends GroupedAccumulator<Object, Object> permits GroupedFold {
     /** A scan may begin and end with single rows. With more in succession, converting them costs more than it saves. */
     private static final int MAX_SINGLE_ROWS = 2 * Batch.MAX_ROWS;
 
-    private final Reduction reduction;
+    final Reduction reduction;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
     private final BatchBuilder builder;
     private GroupedObjects<Object, Object> objects;
@@ -32,7 +32,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
     /** The number of groups that single rows have created as objects. */
     private int objectGroups;
 
-    private int singleRows;
+    int singleRows;
     private int capacity;
 
     GroupedReduction(Reduction reduction) {
@@ -73,8 +73,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
 
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
-        LateValues late = rows.late(input);
-        if (words == null && (reduction.hasGivenUp() || !pays(late))) {
+        if (prefersObjects(rows, input)) {
             reduction.giveUp();
             return objects.addAll(groups, rows, input);
         }
@@ -84,15 +83,26 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
         }
         singleRows = values == null ? singleRows : 0;
         for (int row = values == null ? 0 : reduce(groups, values); row < rows.size(); row++) {
-            rows.combining(row);
-            Object value = late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row);
-            if (groups[row] < 0) {
-                create(~groups[row], value);
-            } else {
-                add(groups[row], value);
-            }
+            addSingle(groups[row], rows, input, row);
         }
         return input + 1;
+    }
+
+    /** Adds one of some rows as an object. */
+    final void addSingle(int group, RowValues rows, int input, int row) throws Exception {
+        LateValues late = rows.late(input);
+        rows.combining(row);
+        Object value = late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row);
+        if (group < 0) {
+            create(~group, value);
+        } else {
+            add(group, value);
+        }
+    }
+
+    /** Returns whether some rows are left to the accumulator of objects. */
+    final boolean prefersObjects(RowValues rows, int input) {
+        return words == null && (reduction.hasGivenUp() || !pays(rows.late(input)));
     }
 
     /** For primitives alone the JIT eliminates the objects of {@link CombiningLoops}, which copy no values. */
@@ -139,25 +149,40 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
      * afterwards.
      */
     private int reduce(int[] groups, Batch values) {
-        ReducedRows current = words;
-        if (current == null && objectGroups > 0) {
-            current = objectGroups <= MAX_SINGLE_ROWS && WordRows.supports(values.rowType()) ? fromObjects() : null;
-            if (current == null) {
-                toObjects();
-                return 0;
-            }
+        if (words == null && objectGroups > 0 && (!WordRows.supports(values.rowType()) || toWords() == null)) {
+            toObjects();
+            return 0;
         }
-        ReducedRows fitting = fit(current, values);
+        ReducedRows fitting = fit(words, values);
         int added = 0;
         if (fitting != null) {
-            objects = words == null ? new GroupedObjects<>(reduction.combiner) : objects;
-            words = fitting;
-            added = fitting.add(matcher.converted(values, fitting.rowType()), groups);
+            use(fitting);
+            added = fitting.merge(matcher.converted(values, fitting.rowType()), groups);
         }
         if (added < values.size()) {
             toObjects();
         }
         return added;
+    }
+
+    private void use(ReducedRows states) {
+        objects = words == null ? new GroupedObjects<>(reduction.combiner) : objects;
+        words = states;
+    }
+
+    /** Returns the states as words. Returns null if there are none yet, or if they stay objects for good. */
+    final @Nullable ReducedRows toWords() {
+        if (words == null && objectGroups > 0) {
+            ReducedRows all = objectGroups <= MAX_SINGLE_ROWS ? fromObjects() : null;
+            if (all == null) {
+                reduction.giveUp();
+            } else {
+                use(all);
+            }
+        } else if (words != null && words.needsCompaction()) {
+            words = Objects.requireNonNull(fit(words, words.get(0, 1)));
+        }
+        return words;
     }
 
     /** Returns the same states in a layout that also holds some values, or null if there is none. */
@@ -192,7 +217,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
         }
         int[] groups = new int[states.size()];
         Arrays.setAll(groups, row -> ~(all.size() + row));
-        return all.add(matcher.converted(states, all.rowType()), groups) == groups.length ? all : null;
+        return all.merge(matcher.converted(states, all.rowType()), groups) == groups.length ? all : null;
     }
 
     private @Nullable ReducedRows fromObjects() {
@@ -210,7 +235,7 @@ final class GroupedReduction extends GroupedAccumulator<Object, Object> {
         return all;
     }
 
-    private void toObjects() {
+    final void toObjects() {
         reduction.giveUp();
         ReducedRows all = words;
         if (all == null) {

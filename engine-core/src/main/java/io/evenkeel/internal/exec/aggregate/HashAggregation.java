@@ -114,7 +114,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             long maxBytes) {
         this.step = step;
         this.combiner = combiner;
-        GroupTable.Compiled compiled = step == Step.FINAL ? GroupTable.Compiled.MERGE : GroupTable.Compiled.REDUCE;
+        GroupTable.Compiled compiled = step == Step.FINAL ? GroupTable.Compiled.MERGE : GroupTable.Compiled.ALL;
         this.table = new GroupTable(
                 combiner,
                 context.codecs(),

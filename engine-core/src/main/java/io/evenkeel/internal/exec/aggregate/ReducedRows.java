@@ -2,13 +2,13 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.exec.project.WordReducer;
+import io.evenkeel.internal.exec.project.WordCombiner;
 import io.evenkeel.internal.exec.project.WordRows;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.List;
 
-/** The states of a {@link WordReducer} in one layout. Confined to the task's thread. */
+/** The states of a {@link WordCombiner} in one layout. Confined to the task's thread. */
 final class ReducedRows {
     /** Strings up to this size count as a buffer of the operator: they are neither compacted nor accounted for. */
     private static final long BUFFER_BYTES = 1 << 18;
@@ -17,24 +17,21 @@ final class ReducedRows {
 
     private final RowType type;
     private final WordRows layout;
-    private final WordReducer reducer;
+    private final WordCombiner merging;
     private final int width;
     private final List<StateStrings> strings;
     private long[] states = {};
     private long[] values = {};
     private int size;
 
-    /** The sum over all batches of the most strings that one column has stored. */
-    private long storedStrings;
-
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long prefetched;
 
-    ReducedRows(RowType type, WordRows layout, WordReducer reducer) {
+    ReducedRows(RowType type, WordRows layout, WordCombiner merging) {
         Batch like = new Batch(type);
         this.type = type;
         this.layout = layout;
-        this.reducer = reducer;
+        this.merging = merging;
         this.width = layout.width();
         this.strings = layout.strings().stream()
                 .map(word -> new StateStrings(layout, word, like))
@@ -54,47 +51,62 @@ final class ReducedRows {
         return size;
     }
 
+    WordRows layout() {
+        return layout;
+    }
+
     /**
-     * Adds values of its type and form to their groups, up to the first that needs a call of the function. Returns
-     * their number.
+     * Merges states of its type and form into their groups, up to the first that needs a call of the function. Returns
+     * their number. The complement of an existing group replaces its state.
      */
-    int add(Batch batch, int[] groups) {
-        for (int column : layout.overflows()) {
+    int merge(Batch batch, int[] groups) {
+        return add(batch, groups, merging);
+    }
+
+    /** Does the same for the values of a combiner that was compiled for its layout. */
+    int add(Batch batch, int[] groups, WordCombiner combiner) {
+        WordRows input = combiner.values();
+        for (int column : input.overflows()) {
             if (batch.column(column).dictionary().size() > 1) {
                 return 0;
             }
         }
         int count = batch.size();
-        values = values.length < count * width ? new long[count * width] : values;
-        for (int word = 0; word < width; word++) {
-            spread(batch.column(layout.columns().get(word)).words(count), count, word);
+        values = values.length < count * input.width() ? new long[count * input.width()] : values;
+        for (int word = 0; word < input.width(); word++) {
+            spread(batch.column(input.columns().get(word)).words(count), count, word, input.width());
         }
-        strings.forEach(column -> column.mark(values, count));
+        input.strings().forEach(word -> StateStrings.mark(values, count, word, input.width()));
         if (size > GroupedAccumulator.CACHED_GROUPS) {
             prefetched = GroupedAccumulator.prefetchRows(states, width, groups, count);
         }
-        int added = reducer.reduceAll(states, groups, values, count, width);
-        int most = 0;
         for (StateStrings column : strings) {
-            most = Math.max(most, column.store(batch, added, groups, states));
+            column.remember(groups, count, states);
         }
-        storedStrings += most;
-        size += countNew(groups, added);
+        int added = combiner.addAll(states, groups, values, count);
+        for (StateStrings column : strings) {
+            int source = combiner.sourceOf(column.column());
+            if (source >= 0) {
+                column.store(batch.column(source), added, groups, states);
+            }
+        }
+        size = Math.max(size, endOfNew(groups, added));
         return added;
     }
 
-    private void spread(long[] column, int count, int word) {
-        for (int row = 0, at = word; row < count; row++, at += width) {
+    private void spread(long[] column, int count, int word, int rowWidth) {
+        for (int row = 0, at = word; row < count; row++, at += rowWidth) {
             values[at] = column[row];
         }
     }
 
-    private static int countNew(int[] groups, int count) {
-        int found = 0;
+    /** Returns the id after the highest group that one of some rows starts. */
+    private static int endOfNew(int[] groups, int count) {
+        int lowest = 0;
         for (int row = 0; row < count; row++) {
-            found += groups[row] >>> (Integer.SIZE - 1);
+            lowest = Math.min(lowest, groups[row]);
         }
-        return found;
+        return -lowest;
     }
 
     /** Returns a new batch of the states of consecutive groups: {@code count} of them, or as many as fit. */
@@ -127,7 +139,11 @@ final class ReducedRows {
 
     /** Returns whether so many strings have been replaced that the states should be copied. */
     boolean needsCompaction() {
-        return storedStrings > (long) MAX_STRINGS_PER_STATE * size
+        long most = 0;
+        for (StateStrings column : strings) {
+            most = Math.max(most, column.count());
+        }
+        return most > (long) MAX_STRINGS_PER_STATE * size
                 && stringBytes() > Math.max(BUFFER_BYTES, size * groupBytes());
     }
 

@@ -35,12 +35,14 @@ final class ReducerCode {
     private final ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
     private final List<Object> operations = new ArrayList<>();
     private final List<Integer> words;
+    private final List<Integer> valueWords;
     private final int firstValueColumn;
     private int nodes;
 
-    /** @param words the column of each word of a state; any other column is 0 */
-    ReducerCode(List<Integer> words, int firstValueColumn) {
+    /** The lists have the column of each word of a state and of a value. Any other column is 0. */
+    ReducerCode(List<Integer> words, List<Integer> valueWords, int firstValueColumn) {
         this.words = words;
+        this.valueWords = valueWords;
         this.firstValueColumn = firstValueColumn;
         writer.visit(Opcodes.V17, Opcodes.ACC_FINAL | Opcodes.ACC_SUPER, NAME, null, SUPERCLASS, null);
     }
@@ -100,16 +102,21 @@ final class ReducerCode {
             method.visitLdcInsn(bounds.max());
             method.visitMethodInsn(
                     Opcodes.INVOKESTATIC, Type.getInternalName(VectorProgram.class), "within", "(JJJ)J", false);
-        } else if (instruction instanceof VectorProgram.Load load && words.contains(load.column() % firstValueColumn)) {
-            address(
-                    method,
-                    load.column() < firstValueColumn ? STATES : VALUES,
-                    words.indexOf(load.column() % firstValueColumn));
-            method.visitInsn(Opcodes.LALOAD);
-        } else if (instruction instanceof VectorProgram.Load) {
-            method.visitInsn(Opcodes.LCONST_0);
+        } else if (instruction instanceof VectorProgram.Load load) {
+            load(method, load.column());
         } else {
             method.visitLdcInsn(((VectorProgram.Constant) instruction).word());
+        }
+    }
+
+    private void load(MethodVisitor method, int column) {
+        boolean isOfState = column < firstValueColumn;
+        int word = isOfState ? words.indexOf(column) : valueWords.indexOf(column - firstValueColumn);
+        if (word < 0) {
+            method.visitInsn(Opcodes.LCONST_0);
+        } else {
+            address(method, isOfState ? STATES : VALUES, word);
+            method.visitInsn(Opcodes.LALOAD);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.VectorProgram.Instruction;
 import io.evenkeel.internal.lambda.Decision;
@@ -8,42 +9,91 @@ import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.lambda.Trace;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Traces all paths through a reduce function, and compiles them into a {@link WordReducer}. The columns of the state
- * come first, and are followed by those of the value and of the result. Confined to one thread.
+ * Traces all paths through a function of an aggregation, and compiles them into a {@link WordReducer}. The columns of
+ * the state come first, and are followed by those of the value and of the result. Confined to one thread.
  */
 final class ReducerCompiler {
     /** Bounds the time of the analysis. */
     private static final int MAX_PATHS = 64;
 
-    private final SerializableBiFunction<?, ?, ?> function;
-    private final WordRows rows;
+    private final Object userFunction;
+    private final BiFunction<RowForm, List<Boolean>, Trace> tracer;
+    private final WordRows states;
+    private final WordRows values;
+    private final Map<Integer, Integer> stringSources;
     private final int columns;
     private final RowForm arguments;
     private final ReducerCode code;
     private int paths;
     private boolean hasResult;
 
-    ReducerCompiler(SerializableBiFunction<?, ?, ?> function, WordRows rows) {
-        this.function = function;
-        this.rows = rows;
-        this.columns = rows.form().columns().length();
-        this.arguments = RowForm.Struct.pair(rows.form(), rows.form().moved(columns));
-        this.code = new ReducerCode(rows.columns(), columns);
+    private ReducerCompiler(
+            Object userFunction,
+            BiFunction<RowForm, List<Boolean>, Trace> tracer,
+            WordRows states,
+            WordRows values,
+            Map<Integer, Integer> stringSources) {
+        this.userFunction = userFunction;
+        this.tracer = tracer;
+        this.states = states;
+        this.values = values;
+        this.stringSources = stringSources;
+        this.columns = states.form().columns().length();
+        this.arguments = RowForm.Struct.pair(states.form(), values.form().moved(columns));
+        this.code = new ReducerCode(states.columns(), values.columns(), columns);
     }
 
-    Optional<WordReducer> compile() {
+    /**
+     * Compiles a function that adds a value to a state; empty if no path through it is understood.
+     *
+     * @param stringSources for a column of strings in the states, that of the values; missing entries are added
+     */
+    static Optional<WordReducer> ofAdd(
+            SerializableBiFunction<?, ?, ?> add,
+            WordRows states,
+            WordRows values,
+            Map<Integer, Integer> stringSources) {
+        return new ReducerCompiler(
+                        add,
+                        (pairs, answers) -> LambdaAnalyzer.traceReduce(add, pairs, answers),
+                        states,
+                        values,
+                        stringSources)
+                .compile();
+    }
+
+    /** Does the same for the function that returns the state of a first value, which belongs to {@code add}. */
+    @SuppressWarnings("unchecked") // the function is only analysed
+    static Optional<WordReducer> ofCreate(
+            SerializableFunction<?, ?> create,
+            SerializableBiFunction<?, ?, ?> add,
+            WordRows states,
+            WordRows values,
+            Map<Integer, Integer> stringSources) {
+        var untyped = (SerializableFunction<Object, Object>) create;
+        SerializableBiFunction<Object, Object, Object> ofValue = (state, value) -> untyped.apply(value);
+        return new ReducerCompiler(
+                        add,
+                        (pairs, answers) -> LambdaAnalyzer.traceOnPairs(ofValue, pairs, answers),
+                        states,
+                        values,
+                        stringSources)
+                .compile();
+    }
+
+    private Optional<WordReducer> compile() {
         int root = follow(List.of());
         return hasResult ? Optional.of(code.define(root)) : Optional.empty();
     }
 
     private int follow(List<Boolean> answers) {
-        return ++paths > MAX_PATHS
-                ? ReducerCode.UNKNOWN
-                : node(answers, LambdaAnalyzer.traceReduce(function, arguments, answers));
+        return ++paths > MAX_PATHS ? ReducerCode.UNKNOWN : node(answers, tracer.apply(arguments, answers));
     }
 
     /** Compiles the rest of the function after some answers to its tests. */
@@ -77,7 +127,7 @@ final class ReducerCompiler {
      * anyway.
      */
     private boolean isInitialized(Class<?> type) {
-        return SerializedLambdas.isCreatedBy(function, type) || contains(rows.form(), type);
+        return SerializedLambdas.isCreatedBy(userFunction, type) || contains(arguments, type);
     }
 
     private static boolean contains(RowForm form, Class<?> type) {
@@ -85,25 +135,35 @@ final class ReducerCompiler {
     }
 
     private int result(ExpressionCompiler compiler, Trace trace) {
-        ResultProgram result = new ResultProgram(compiler, trace, rows.form().moved(2 * columns), 2 * columns, columns);
+        int first = columns + values.form().columns().length();
+        ResultProgram result = new ResultProgram(compiler, trace, states.form().moved(first), first, columns);
         List<Instruction> instructions = compiler.program.instructions();
-        for (int word : rows.strings()) {
-            int column = rows.columns().get(word);
-            NotVectorizableException.unless(staysInColumn(instructions, result.output(column), column));
+        for (int word : states.strings()) {
+            int column = states.columns().get(word);
+            NotVectorizableException.unless(mayHoldString(instructions, result.output(column), column));
         }
         hasResult = true;
         return code.result(
-                instructions, rows.columns().stream().map(result::output).toList());
+                instructions, states.columns().stream().map(result::output).toList());
     }
 
-    /** The word of a string means nothing in another column. The only operation on one is the mask of a null. */
-    private boolean staysInColumn(List<Instruction> instructions, int register, int column) {
+    /**
+     * The word of a string is an id that only its own column understands. So a column of the states may keep its string,
+     * or take those of one column of the values. The only operation on such a word is the mask of a null.
+     */
+    private boolean mayHoldString(List<Instruction> instructions, int register, int column) {
         Instruction source = instructions.get(register);
+        boolean takesNull = states.nullableStrings().contains(column);
         if (source instanceof VectorProgram.Apply mask) {
-            return staysInColumn(instructions, mask.left(), column);
+            return mayHoldString(instructions, mask.left(), column);
+        } else if (!(source instanceof VectorProgram.Load load)) {
+            return takesNull;
+        } else if (load.column() < columns) {
+            return load.column() == column;
+        } else {
+            int ofValue = load.column() - columns;
+            return (takesNull || !values.nullableStrings().contains(ofValue))
+                    && stringSources.computeIfAbsent(column, unused -> ofValue) == ofValue;
         }
-        return source instanceof VectorProgram.Load load
-                ? load.column() % columns == column
-                : rows.nullableStrings().contains(column);
     }
 }

@@ -23,7 +23,7 @@ public record WordRows(
         List<Integer> strings,
         List<Integer> nullableStrings,
         List<Integer> overflows) {
-    private static final int MAX_COLUMNS = 64;
+    public static final int MAX_COLUMNS = 64;
 
     /** Returns whether the rows of a type consist of only numbers, logical types and strings, in records, beans or {@code Row}s. */
     public static boolean supports(RowType type) {
@@ -42,7 +42,7 @@ public record WordRows(
         };
     }
 
-    /** Returns the layout for a form of a supported type. */
+    /** Returns the layout for a form of a type. If that is not supported, functions can read only some of its words. */
     public static WordRows of(RowType type, RowForm form) {
         Class<?>[] types = form.types();
         List<Integer> columns = form.columns().stream()
@@ -74,6 +74,11 @@ public record WordRows(
             findNullableStrings(part, next, into);
             next += part.columns();
         }
+    }
+
+    /** Returns what identifies the layout in a cache. */
+    List<Object> key() {
+        return List.of(form, nullableStrings);
     }
 
     /** Returns the number of words in a row. */

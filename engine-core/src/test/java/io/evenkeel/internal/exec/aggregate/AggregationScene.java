@@ -59,6 +59,9 @@ final class AggregationScene implements AutoCloseable {
     /** Whether the last final step had merged nothing at the end of its input. */
     boolean wasMergedLazily;
 
+    /** Whether the states of the last single step were words at the end of its input. */
+    boolean storedRows;
+
     /** Whether another consumer holds all free memory while the result of the final step is read. */
     boolean starvesResult;
 
@@ -114,6 +117,7 @@ final class AggregationScene implements AutoCloseable {
             throws Exception {
         try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context)) {
             feed(aggregation, combiner, rows);
+            storedRows = aggregation.storesRows();
             return read(aggregation);
         }
     }

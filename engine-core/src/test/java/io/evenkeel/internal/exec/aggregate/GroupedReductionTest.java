@@ -223,7 +223,7 @@ final class GroupedReductionTest {
         Seeds.each("GroupedReductionTest", 2, seed -> {
             assertThat(mergesWords(merging(Stats::merge), GroupTable.Compiled.MERGE, seed))
                     .isTrue();
-            assertThat(mergesWords(merging(Stats::merge), GroupTable.Compiled.REDUCE, seed))
+            assertThat(mergesWords(merging(Stats::merge), GroupTable.Compiled.NONE, seed))
                     .isFalse();
             assertThat(mergesWords(
                             merging((a, b) -> a.merge(a).count > 0 ? b : a.merge(b)), GroupTable.Compiled.MERGE, seed))

@@ -160,7 +160,7 @@ final class VectorizedRowsTest {
                 WordRows.of(builder.rowType(), columns(sales).records().form());
         SerializableBiFunction<Row, Row, Row> sum = (a, b) -> a.with("id", a.getLong("id") + b.getLong("units"));
         SerializableBiFunction<Row, Row, Row> renaming = (a, b) -> a.rename("id", "key");
-        assertThat(WordReducer.of(sum, layout)).isPresent();
-        assertThat(WordReducer.of(renaming, layout)).isEmpty();
+        assertThat(WordCombiner.reducing(sum, layout)).isPresent();
+        assertThat(WordCombiner.reducing(renaming, layout)).isEmpty();
     }
 }
