@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A top-n per group shuffles few rows, and the same ones however a task receives them. */
 final class WindowLimitTest {
     private static final int ROWS = 100_000;
+    private static final int CONFIGURED_RANKS = Integer.getInteger("evenkeel.test.ranks", 4);
 
     record Sale(long id, String shop, double amount, String note) {}
 
@@ -156,6 +157,16 @@ final class WindowLimitTest {
             assertThat(top.collect()).hasSameSizeAs(expected());
             assertThat(top.union(all).collect()).hasSize(ROWS + expected().size());
             assertThat(calls.value()).isEqualTo(expected().size());
+        }
+    }
+
+    @Test
+    void aLimitThatExecutorsMayNotShareIsNotPushed() {
+        try (EngineSession session = open("")) {
+            Dataset<Ranked> top = ranked(read(session)).filter(row -> row.rank() <= CONFIGURED_RANKS);
+
+            assertThat(top.explain()).doesNotContain("PushWindowLimit");
+            assertThat(byId(top.collect())).isEqualTo(expected());
         }
     }
 

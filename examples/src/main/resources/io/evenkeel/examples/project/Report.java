@@ -40,7 +40,7 @@ public final class Report {
                 .keyBy(Order::customer)
                 .join(customers)
                 .values()
-                .map(match -> new Sale(match.value().country(), 1, match.key().amount()))
+                .map(match -> new Sale(match.right().country(), 1, match.left().amount()))
                 .keyBy(Sale::country)
                 .reduceByKey(Sale::plus)
                 .values()

@@ -242,14 +242,16 @@ class AggregationInput implements ColumnSink {
             count = Math.min(values.rowsAtATime(), rows.size() - start);
             Batch rowKeys = columnKeys.evaluate(rows, start, count, values);
             checksSingleRows = rowKeys != null && checksum != null && !checksum.tryAdd(rowKeys);
-            if (checksSingleRows || columnKeys.hasHugeKeys()) {
+            if (rowKeys == null || checksSingleRows) {
+                // Also without rows, the values refer to these vectors, which single rows must not be read from.
                 keys.clear();
                 values.clear();
-                return start; // functions that run on columns are pure, so they may run again
-            }
-            if (rowKeys != null) {
+            } else {
                 partitionIfDue();
                 add(rowKeys);
+            }
+            if (checksSingleRows || columnKeys.hasHugeKeys()) {
+                return start; // functions that run on columns are pure, so they may run again
             }
         }
         return rows.size();
