@@ -97,6 +97,23 @@ class PrunedBroadcastsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 2", "1, 3", "3, 2", "4, 3"})
+    void aWriteAfterSeveralJoinsKeepsItsPartitions(int partitions, int joins) {
+        try (EngineSession session = session("1m")) {
+            Dataset<Sale> sales = read(session, "sales", Sale.class).coalesce(partitions);
+            for (int join = 0; join < joins; join++) {
+                sales = sales.join(read(session, "shops", Region.class), Sale::shop, Region::id, (sale, shop) -> sale);
+            }
+            String name = "joined-" + partitions + "-" + joins;
+            var output = ParquetFiles.write(sales, path(name));
+
+            assertThat(output.explain()).contains("side broadcast");
+            output.saveRecords(Sale.class);
+            check(read(session, name, Sale.class).map(Sale::shop), false, sales(true));
+        }
+    }
+
     @Test
     void anImpureSideCountsWithItsFiles() {
         try (EngineSession session = session("10k")) {

@@ -117,7 +117,6 @@ final class BroadcastSmallSide extends OptionalRule {
          * that.
          */
         boolean allowsPartitions(int ofProbeSide, int ofJoin) {
-
             return !isCounted || ofProbeSide == ofJoin || (isInPlace && ofProbeSide > ofJoin);
         }
     }
@@ -181,9 +180,10 @@ final class BroadcastSmallSide extends OptionalRule {
         if (files.length < 2 || (limits.isCounted() && !isCountChosen(join))) {
             return Optional.empty();
         }
+        // The probe side counts as it is now: an earlier broadcast may have changed its partitions.
         List<Integer> sides = limits.buildSides().stream()
                 .filter(side -> limits.allowsPartitions(
-                        join.exchanges().get(1 - side).input().partitions(), join.partitions()))
+                        exchanges.get(1 - side).inputs().get(0).partitions(), join.partitions()))
                 .filter(side -> favors(join, side, 0, files[1 - side]))
                 .toList();
         if (sides.isEmpty() || ((limits.needsPurity() || readsCollection(join)) && !isPure(join))) {
