@@ -115,6 +115,30 @@ class PrunedBroadcastsTest {
     }
 
     @Test
+    void aWriteKeepsItsPartitionsAfterAnotherActionHasBroadcastTheOtherSide() {
+        try (EngineSession session = session("1m")) {
+            Dataset<Sale> all = read(session, "sales", Sale.class);
+            for (int files : new int[] {5, 6}) {
+                ParquetFiles.write(all.repartition(files), path("sales-" + files)).saveRecords(Sale.class);
+            }
+            Dataset<Sale> joined = read(session, "sales-6", Sale.class)
+                    .filter(sale -> sale.shop() < 8)
+                    .join(
+                            read(session, "sales-5", Sale.class).filter(sale -> sale.shop() < 24),
+                            Sale::noise,
+                            Sale::noise,
+                            (left, right) -> new Sale(left.shop(), right.shop()));
+
+            assertThat(joined.explain()).contains("left side broadcast");
+            ParquetFiles.write(joined, path("joined")).saveRecords(Sale.class);
+            check(
+                    read(session, "joined", Sale.class).map(Sale::shop),
+                    false,
+                    sales(true).filter(shop -> shop < 8));
+        }
+    }
+
+    @Test
     void anImpureSideCountsWithItsFiles() {
         try (EngineSession session = session("10k")) {
             var shops = read(session, "shops", Shop.class).mapToPair(shop -> Pair.of(shop.id(), UUID.randomUUID()));

@@ -198,7 +198,7 @@ final class BroadcastSmallSide extends OptionalRule {
                     long[] bytes = sizes.clone();
                     bytes[side] = samples ? sampledBytes(join, exchanges, side, sizes[side]) : sizes[side];
                     if (favors(join, side, bytes[side], bytes[1 - side])) {
-                        return broadcast(join, exchanges, side, bytes, request);
+                        return broadcast(join, exchanges, side, bytes, limits, request);
                     }
                 }
             }
@@ -228,11 +228,14 @@ final class BroadcastSmallSide extends OptionalRule {
     }
 
     private Optional<PlanNode> broadcast(
-            ReduceNode join, List<PlanNode> exchanges, int buildSide, long[] bytes, Request request) {
+            ReduceNode join, List<PlanNode> exchanges, int buildSide, long[] bytes, Limits limits, Request request) {
         if (computed.wouldRepeat(join, exchanges.get(buildSide))) {
             return Optional.empty();
         }
         PlanNode joined = fetch(join, exchanges, bytes[0], bytes[1], request);
+        if (!limits.allowsPartitions(joined.partitions(), join.partitions())) {
+            return Optional.empty(); // an earlier action has broadcast the other side
+        }
         if (!request.isExplain() && produced(joined)) {
             request.onExecution(finalPlan -> computed.broadcast(join));
         }
