@@ -119,8 +119,9 @@ final class MixedInputTest {
     @MethodSource("sums")
     void eachRowIsAggregatedWithItsOwnValues(Function<Dataset<Sale>, Dataset<Pair<Long, Long>>> sums) {
         Map<Long, Long> found = new TreeMap<>();
-        sums.apply(mixed()).collect().forEach(pair -> assertThat(found.put(pair.key(), pair.value()))
-                .isNull());
+        sums.apply(mixed())
+                .collect()
+                .forEach(pair -> assertThat(found.put(pair.key(), pair.value())).isNull());
 
         assertThat(found)
                 .isEqualTo(all().stream().collect(Collectors.groupingBy(Sale::key, Collectors.summingLong(Sale::id))));

@@ -119,7 +119,8 @@ class PrunedBroadcastsTest {
         try (EngineSession session = session("1m")) {
             Dataset<Sale> all = read(session, "sales", Sale.class);
             for (int files : new int[] {5, 6}) {
-                ParquetFiles.write(all.repartition(files), path("sales-" + files)).saveRecords(Sale.class);
+                ParquetFiles.write(all.repartition(files), path("sales-" + files))
+                        .saveRecords(Sale.class);
             }
             Dataset<Sale> joined = read(session, "sales-6", Sale.class)
                     .filter(sale -> sale.shop() < 8)
