@@ -135,13 +135,21 @@ sealed class GroupedReduction extends GroupedAccumulator<Object, Object> permits
     }
 
     private boolean reduce(int group, @Nullable Object value) {
-        if (++singleRows > MAX_SINGLE_ROWS) {
+        builder.clear();
+        if (++singleRows > MAX_SINGLE_ROWS || !tryBuffer(value)) {
             toObjects();
             return false;
         }
-        builder.clear();
-        builder.add(value);
         return reduce(new int[] {group}, builder.build()) == 1;
+    }
+
+    /** Adds a state to the builder if it can be words. Any other may be large, and is not encoded in vain. */
+    private boolean tryBuffer(@Nullable Object state) {
+        if (builder.tryAdd(state)) {
+            return true;
+        }
+        builder.widen(state);
+        return (state == null || WordRows.supports(builder.rowType())) && builder.tryAdd(state);
     }
 
     /**
@@ -225,7 +233,9 @@ sealed class GroupedReduction extends GroupedAccumulator<Object, Object> permits
         for (int group = 0; group < objectGroups; ) {
             builder.clear();
             while (group < objectGroups && !builder.isFull()) {
-                builder.add(objects.get(group++));
+                if (!tryBuffer(objects.get(group++))) {
+                    return null;
+                }
             }
             all = append(all, builder.build());
             if (all == null) {

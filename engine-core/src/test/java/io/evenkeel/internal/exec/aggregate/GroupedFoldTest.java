@@ -174,6 +174,19 @@ final class GroupedFoldTest {
         assertThat(staysCompiled(Combiners.untyped(combiner), rows(4))).isFalse();
     }
 
+    private record Held(BigDecimal revenue, Object detail) {}
+
+    @Test
+    void aStateThatCannotBeWordsMayComeFirstOrLate() throws Exception {
+        for (int first : new int[] {0, 1_000}) {
+            Combiner<Sale, Held> combiner = new ObjectCombiner<>(
+                    sale -> new Held(sale.price, sale.number < first ? sale.customer.note : List.of(sale.day)),
+                    (held, sale) -> new Held(held.revenue.add(sale.price), held.detail),
+                    (one, other) -> one);
+            assertThat(staysCompiled(Combiners.untyped(combiner), rows(6))).isFalse();
+        }
+    }
+
     private record Sum(BigDecimal revenue, String name) {}
 
     @Test
