@@ -8,7 +8,6 @@ import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.WordCombiner;
 import io.evenkeel.internal.exec.project.WordRows;
 import io.evenkeel.internal.vector.Batch;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,13 +64,12 @@ final class Reduction {
     @Nullable
     ReducedRows newRows(RowType type, RowForm form) {
         WordRows layout = WordRows.of(type, form);
-        Optional<WordCombiner> merging = WordCombiner.reducing(combiner.merge(), layout);
-        if (folds) {
-            return survivesCopy(form)
-                    ? new ReducedRows(type, layout, merging.orElseGet(() -> WordCombiner.storing(layout)))
-                    : null;
+        if (folds) { // such states are merged only after a spill, and then as objects
+            return survivesCopy(form) ? new ReducedRows(type, layout, WordCombiner.storing(layout)) : null;
         }
-        return merging.map(compiled -> new ReducedRows(type, layout, compiled)).orElse(null);
+        return WordCombiner.reducing(combiner.merge(), layout)
+                .map(merging -> new ReducedRows(type, layout, merging))
+                .orElse(null);
     }
 
     /**

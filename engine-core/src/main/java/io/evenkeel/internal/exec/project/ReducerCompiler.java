@@ -1,7 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableBiFunction;
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.VectorProgram.Instruction;
 import io.evenkeel.internal.lambda.Decision;
@@ -11,7 +10,6 @@ import io.evenkeel.internal.lambda.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +21,7 @@ final class ReducerCompiler {
     private static final int MAX_PATHS = 64;
 
     private final Object userFunction;
-    private final BiFunction<RowForm, List<Boolean>, Trace> tracer;
+    private final SerializableBiFunction<?, ?, ?> function;
     private final WordRows states;
     private final WordRows values;
     private final Map<Integer, Integer> stringSources;
@@ -33,14 +31,18 @@ final class ReducerCompiler {
     private int paths;
     private boolean hasResult;
 
-    private ReducerCompiler(
+    /**
+     * @param userFunction the function itself, or one that the user has passed along with the one that it wraps
+     * @param stringSources for a column of strings in the states, that of the values; missing entries are added
+     */
+    ReducerCompiler(
+            SerializableBiFunction<?, ?, ?> function,
             Object userFunction,
-            BiFunction<RowForm, List<Boolean>, Trace> tracer,
             WordRows states,
             WordRows values,
             Map<Integer, Integer> stringSources) {
         this.userFunction = userFunction;
-        this.tracer = tracer;
+        this.function = function;
         this.states = states;
         this.values = values;
         this.stringSources = stringSources;
@@ -49,51 +51,16 @@ final class ReducerCompiler {
         this.code = new ReducerCode(states.columns(), values.columns(), columns);
     }
 
-    /**
-     * Compiles a function that adds a value to a state; empty if no path through it is understood.
-     *
-     * @param stringSources for a column of strings in the states, that of the values; missing entries are added
-     */
-    static Optional<WordReducer> ofAdd(
-            SerializableBiFunction<?, ?, ?> add,
-            WordRows states,
-            WordRows values,
-            Map<Integer, Integer> stringSources) {
-        return new ReducerCompiler(
-                        add,
-                        (pairs, answers) -> LambdaAnalyzer.traceReduce(add, pairs, answers),
-                        states,
-                        values,
-                        stringSources)
-                .compile();
-    }
-
-    /** Does the same for the function that returns the state of a first value, which belongs to {@code add}. */
-    @SuppressWarnings("unchecked") // the function is only analysed
-    static Optional<WordReducer> ofCreate(
-            SerializableFunction<?, ?> create,
-            SerializableBiFunction<?, ?, ?> add,
-            WordRows states,
-            WordRows values,
-            Map<Integer, Integer> stringSources) {
-        var untyped = (SerializableFunction<Object, Object>) create;
-        SerializableBiFunction<Object, Object, Object> ofValue = (state, value) -> untyped.apply(value);
-        return new ReducerCompiler(
-                        add,
-                        (pairs, answers) -> LambdaAnalyzer.traceOnPairs(ofValue, pairs, answers),
-                        states,
-                        values,
-                        stringSources)
-                .compile();
-    }
-
-    private Optional<WordReducer> compile() {
+    /** Returns the code; empty if no path through the function is understood. */
+    Optional<WordReducer> compile() {
         int root = follow(List.of());
         return hasResult ? Optional.of(code.define(root)) : Optional.empty();
     }
 
     private int follow(List<Boolean> answers) {
-        return ++paths > MAX_PATHS ? ReducerCode.UNKNOWN : node(answers, tracer.apply(arguments, answers));
+        return ++paths > MAX_PATHS
+                ? ReducerCode.UNKNOWN
+                : node(answers, LambdaAnalyzer.traceReduce(function, arguments, answers));
     }
 
     /** Compiles the rest of the function after some answers to its tests. */

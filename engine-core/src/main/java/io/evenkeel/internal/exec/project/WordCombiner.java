@@ -53,7 +53,8 @@ public final class WordCombiner {
         return FunctionKey.of(function)
                 .flatMap(key -> COMPILED.get(List.of(key, rows.key()), () -> {
                     Map<Integer, Integer> sources = sameColumns(rows);
-                    return ReducerCompiler.ofAdd(function, rows, rows, sources)
+                    return new ReducerCompiler(function, function, rows, rows, sources)
+                            .compile()
                             .map(add -> new WordCombiner(rows, rows, null, add, sources));
                 }));
     }
@@ -68,10 +69,18 @@ public final class WordCombiner {
         }
         return COMPILED.get(List.of(createKey.get(), addKey.get(), states.key(), values.key()), () -> {
             Map<Integer, Integer> sources = new HashMap<>();
-            return ReducerCompiler.ofAdd(add, states, values, sources)
-                    .flatMap(adding -> ReducerCompiler.ofCreate(create, add, states, values, sources)
+            return new ReducerCompiler(add, add, states, values, sources)
+                    .compile()
+                    .flatMap(adding -> new ReducerCompiler(ignoringState(create), add, states, values, sources)
+                            .compile()
                             .map(creating -> new WordCombiner(states, values, creating, adding, sources)));
         });
+    }
+
+    @SuppressWarnings("unchecked") // the function is only analysed
+    private static SerializableBiFunction<Object, Object, Object> ignoringState(SerializableFunction<?, ?> create) {
+        var untyped = (SerializableFunction<Object, Object>) create;
+        return (state, value) -> untyped.apply(value);
     }
 
     private static Map<Integer, Integer> sameColumns(WordRows rows) {
