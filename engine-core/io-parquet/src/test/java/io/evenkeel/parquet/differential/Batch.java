@@ -45,11 +45,12 @@ final class Batch {
         Path classes = Files.createTempDirectory(tables.directory(), "classes");
         Compiled.compile(programs, classes);
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (GeneratedClassLoader loader = new GeneratedClassLoader(classes)) {
+        try (GeneratedClassLoader loader = new GeneratedClassLoader(classes);
+                Outputs outputs = new Outputs(Files.createDirectory(classes.resolve("outputs")))) {
             Thread.currentThread().setContextClassLoader(loader);
             try {
                 for (Program program : programs) {
-                    compare(Compiled.load(program, loader));
+                    compare(Compiled.load(program, loader), outputs);
                 }
             } finally {
                 sessions.values().forEach(EngineSession::close);
@@ -65,7 +66,7 @@ final class Batch {
         return mismatches;
     }
 
-    private void compare(Compiled code) throws Exception {
+    private void compare(Compiled code, Outputs outputs) throws Exception {
         Program program = code.program();
         if (!rows.containsKey(code.row())) {
             rows.put(code.row(), Tables.rows(code.row()));
@@ -79,15 +80,20 @@ final class Batch {
                         all.subList(0, program.table().size()),
                         all.subList(0, program.side().size())));
         coverage.add(
-                expected, check(code, Setup.of(program.seed()), expected), check(code, Setup.OPTIMIZER_OFF, expected));
+                expected,
+                check(code, Setup.of(program.seed()), expected, outputs),
+                check(code, Setup.OPTIMIZER_OFF, expected, outputs));
     }
 
-    private Trace check(Compiled code, Setup setup, Outcome expected) throws ReflectiveOperationException {
+    private Trace check(Compiled code, Setup setup, Outcome expected, Outputs outputs)
+            throws ReflectiveOperationException {
         EngineSession session = session(setup);
         Trace trace = new Trace();
         session.addListener(trace);
         Outcome actual = Outcome.of(
-                code, session, () -> new EnginePlan(code, table -> scan(code, setup, table), trace::explained));
+                code,
+                session,
+                () -> new EnginePlan(code, table -> scan(code, setup, table), outputs, trace::explained));
         session.removeListener(trace);
         actual.differenceFrom(expected, code.program())
                 .or(() -> actual.failure() == null ? trace.contradiction(code.program(), setup) : Optional.empty())

@@ -25,11 +25,13 @@ final class EnginePlan implements Evaluation {
     private final Compiled code;
     private final Function<Table, Dataset<Object>> tables;
     private final List<Dataset<Object>> cached = new ArrayList<>();
+    private final Outputs outputs;
     private final Consumer<String> explained;
     private Dataset<Object> rows;
 
     /** @param explained gets the result of {@code explain()} before each {@code collect()} */
-    EnginePlan(Compiled code, Function<Table, Dataset<Object>> tables, Consumer<String> explained) {
+    EnginePlan(Compiled code, Function<Table, Dataset<Object>> tables, Outputs outputs, Consumer<String> explained) {
+        this.outputs = outputs;
         this.explained = explained;
         this.code = code;
 
@@ -51,6 +53,7 @@ final class EnginePlan implements Evaluation {
         return switch (action.result()) {
             case COLLECT -> collect();
             case COUNT -> String.valueOf(rows.count());
+            case WRITE_PARQUET, WRITE_JSON, WRITE_PARTITIONED -> outputs.written(rows, code.row(), action.result());
             case SUM_LONG ->
                 String.valueOf(
                         rows.summarize(Aggregators.sumLong(measure(f, 0))).orElse(0L));

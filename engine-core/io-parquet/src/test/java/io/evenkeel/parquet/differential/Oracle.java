@@ -44,6 +44,7 @@ final class Oracle implements Evaluation {
         return switch (action.result()) {
             case COLLECT -> Evaluation.digest(rows);
             case COUNT -> String.valueOf(rows.size());
+            case WRITE_PARQUET, WRITE_JSON, WRITE_PARTITIONED -> Outputs.expected(rows);
             case SUM_LONG -> String.valueOf(sum(rows, code.function(f, 0)));
             case SUM_DOUBLE -> {
                 SerializableToDoubleFunction<Object> measure = code.function(f, 0);

@@ -74,7 +74,10 @@ record Program(
         COUNT_BY_KEY,
         REUSED_BUFFER,
         REDUCE,
-        TOP
+        TOP,
+        WRITE_PARQUET,
+        WRITE_JSON,
+        WRITE_PARTITIONED
     }
 
     /**

@@ -150,7 +150,7 @@ final class ProgramGenerator {
 
     private List<String> functions(Result result) {
         return switch (result) {
-            case COLLECT, COUNT -> List.of();
+            case COLLECT, COUNT, WRITE_PARQUET, WRITE_JSON, WRITE_PARTITIONED -> List.of();
             case SUM_LONG -> List.of(measure());
             case SUM_DOUBLE ->
                 List.of(functions.literal(
