@@ -80,6 +80,11 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
             options.addAll(YOUNG);
         }
+        long heapMib = ByteSize.parse(heap, "b").bytes() >> 20;
+        if (heapMib >= 2048) {
+            long youngMib = Math.min(heapMib / 12, 512);
+            options.addAll(List.of("-Xmn" + youngMib + "m", "-Xms" + 2 * youngMib + "m"));
+        }
         if (Files.isReadable(HUGE_PAGES_MODES)
                 && !Files.readString(HUGE_PAGES_MODES).contains("[never]")) {
             options.add(HUGE_PAGES);

@@ -291,6 +291,24 @@ final class StartScriptTest {
     }
 
     @Test
+    void theYoungGenerationGrowsWithTheHeapUnlessTheUserSizesIt() throws Exception {
+        assertThat(script(List.of("submit", "--driver-memory", "3g", "a")).jvmOptions())
+                .containsSubsequence("-Xmn128m", "-Xmn256m", "-Xms512m");
+        assertThat(script(List.of("submit", "--driver-memory", "1t", "a")).jvmOptions())
+                .contains("-Xmn512m", "-Xms1024m");
+        for (String own : List.of("-Xmn1g", "-Xms2g", "-XX:MaxNewSize=1g", "-XX:MinHeapSize=2g", "-XX:+UseG1GC")) {
+            assertThat(script(List.of("submit", "--driver-memory", "3g", "--driver-java-options", own, "a"))
+                            .jvmOptions())
+                    .contains(own)
+                    .doesNotContain("-Xmn256m", "-Xms512m");
+            Map<String, String> variables = Map.of("EVENKEEL_CONF_DIR", directory.toString(), "JAVA_TOOL_OPTIONS", own);
+            assertThat(read(start(List.of("submit", "--driver-memory", "3g", "a"), variables)))
+                    .contains(MAIN_CLASS)
+                    .doesNotContain("-Xmn256m", "-Xms512m");
+        }
+    }
+
+    @Test
     void theYoungGenerationIsTunedOnlyIfTheUserDoesNot() throws Exception {
         String[] tuning = {"-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1"};
         assertThat(script(List.of("submit", "a")).jvmOptions()).contains(tuning);
