@@ -56,6 +56,10 @@ final class Combining {
         boolean isShuffled = KeyPartitioning.of(side.rows(), side.key()).isEmpty();
         if (isShuffled && combiner.equals(ValueLists.COMBINER)) {
             return rows.groupedByKey(site).mapped(site, group -> (C) CollectedValues.of(group));
+        } else if (isShuffled
+                && (Combiner<?, ?>) combiner instanceof PartsCombiner<?> several
+                && GroupStates.appliesTo(several.parts())) {
+            return (KeyedDataset<K, C>) rows.groupedByKey(site).mapped(site, new GroupStates(several.parts()));
         } else if (isShuffled && (countsNull || combiner.equals(DistinctCount.COMBINER))) {
             return (KeyedDataset<K, C>) Combining.<K>distinctCounts(rows.session, side, site, countsNull);
         } else if (isShuffled && (Combiner<?, ?>) combiner instanceof PartsCombiner<?> several && regroups(several)) {

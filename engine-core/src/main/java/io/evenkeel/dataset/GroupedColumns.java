@@ -21,6 +21,7 @@ import io.evenkeel.internal.lambda.ElementAt;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
+import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.Partitioning;
@@ -143,9 +144,7 @@ final class GroupedColumns {
         PlanNode rows = withKeys instanceof SameValue ? source : pipe(source, new MapOperator<>("keys", withKeys));
         SerializableFunction<Object, Object> key =
                 keys.isEmpty() ? new Projections.Constant<>(0).untyped() : SortKey.tuple(keys);
-        PlanNode groups = parts.stream().anyMatch(DistinctCounts::isDistinct)
-                ? new DistinctCounts(session, site, keys.isEmpty()).plan(rows, key, parts)
-                : inOneStep(rows, key);
+        PlanNode groups = states(rows, key);
         if (originals.stream().anyMatch(part -> part >= 0)) {
             groups = pipe(groups, new MapOperator<>("original keys", GroupKeys.restoring(originals)));
         }
@@ -157,6 +156,21 @@ final class GroupedColumns {
         CallSite last = new CallSite(site.operation(), site.place());
         return new PipeNode(
                 session.newNode(), last, results, new DefaultRowOperator<>(ofNothing(call)), Determinism.DETERMINATE);
+    }
+
+    /** Returns the pairs of a key and its states. */
+    private PlanNode states(PlanNode rows, SerializableFunction<Object, Object> key) {
+        if (!keys.isEmpty()
+                && GroupStates.appliesTo(parts)
+                && KeyPartitioning.of(rows, key).isEmpty()) {
+            return KeyedDataset.projected(session, rows, site, key, SameValue.function())
+                    .groupedByKey(site)
+                    .mapped(site, new GroupStates(parts))
+                    .node;
+        }
+        return parts.stream().anyMatch(DistinctCounts::isDistinct)
+                ? new DistinctCounts(session, site, keys.isEmpty()).plan(rows, key, parts)
+                : inOneStep(rows, key);
     }
 
     private PlanNode inOneStep(PlanNode rows, SerializableFunction<Object, Object> key) {

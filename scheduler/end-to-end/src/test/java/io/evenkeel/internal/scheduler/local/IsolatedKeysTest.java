@@ -197,10 +197,10 @@ final class IsolatedKeysTest {
         }
     }
 
-    /** Alone, the aggregator would group the values. With a second one it has states that grow. */
+    /** A list of the values themselves would be grouped. With a function it has states that grow. */
     private static Dataset<Pair<Object, List<Long>>> lists(List<Pair<Object, Long>> pairs) {
         return keyed(cluster.session(), pairs)
-                .aggregate(Aggregators.both(Aggregators.<Long>collectToList(), Aggregators.count()))
+                .aggregate(Aggregators.both(Aggregators.<Long>collectToList().on((Long id) -> id), Aggregators.count()))
                 .mapValues(both -> both.key().stream().sorted().toList());
     }
 

@@ -157,7 +157,7 @@ final class ReadAheadTest {
         check(on, keyed.groupByKey().mapValues(ReadAheadTest::list).mapPartitions(all -> all), groups, true);
         check(on, keyed.aggregate(Aggregators.<Object>collectToList()), groups, true);
         Aggregator<Object, Pair<List<Object>, Long>> growing =
-                Aggregators.both(Aggregators.collectToList(), Aggregators.count());
+                Aggregators.both(Aggregators.collectToList().on(value -> value), Aggregators.count());
         check(on, keyed.aggregate(growing).mapValues(Pair::key), groups, true);
 
         groups.values().forEach(values -> values.sort(Comparator.comparing(ReadAheadTest::field)));
