@@ -9,10 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** An {@link AllNumbers} array per group. Their total size is known exactly. */
 final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     private static final double[] NONE = {0};
+    private static final int PREFETCHED = 1 << 8;
 
     private final AllNumbers<V> combiner;
     private double[][] numbers = {};
     private long totalLength;
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private double prefetched;
 
     GroupedNumbers(AllNumbers<V> combiner) {
         this.combiner = combiner;
@@ -50,11 +54,26 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) {
         double[] taken = rows.doubles(input);
-        for (int row = 0; row < rows.size(); row++) {
-            int group = id(groups[row]);
-            put(group, AllNumbers.with(numbers[group], taken[row]));
+        for (int from = 0; from < rows.size(); from += PREFETCHED) {
+            int to = Math.min(rows.size(), from + PREFETCHED);
+            if (numbers.length > CACHED_GROUPS) {
+                prefetch(groups, from, to);
+            }
+            for (int row = from; row < to; row++) {
+                int group = id(groups[row]);
+                put(group, AllNumbers.with(numbers[group], taken[row]));
+            }
         }
         return input + 1;
+    }
+
+    /** Loads the counts of some groups. The loads are independent, so their cache misses overlap. */
+    private void prefetch(int[] groups, int from, int to) {
+        double sum = 0;
+        for (int row = from; row < to; row++) {
+            sum += numbers[id(groups[row])][0];
+        }
+        prefetched = sum;
     }
 
     @Override
