@@ -10,6 +10,7 @@ import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.record.ColumnName;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -17,7 +18,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +99,59 @@ class PredicateConstantsTest {
                 .orElseThrow();
         assertThat(ids(format, chain)).containsExactly(2, 3);
         assertThatThrownBy(() -> column("id").equalTo(List.of(1))).hasMessageContaining("use in(");
+    }
+
+    record Sparse(
+            int id,
+            @Nullable Short small,
+            @Nullable String name,
+            @Nullable LocalDate day,
+            @Nullable Instant time) {}
+
+    /** Long lists are hashed, unless a constant has another type than the column. */
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "json", "parquet"})
+    void longListsSelectTheRowsOfAFilter(String format) {
+        List<Sparse> all = IntStream.range(0, 3000)
+                .mapToObj(id -> id % 7 == 3
+                        ? new Sparse(id, null, null, null, null)
+                        : new Sparse(
+                                id,
+                                (short) (id % 100),
+                                "é" + id % 100,
+                                DAY.plusDays(id % 100),
+                                Instant.ofEpochMilli(id % 100)))
+                .toList();
+        Dataset<Sparse> rows = session.of(all);
+        switch (format) {
+            case "csv" -> rows.writeCsv(table()).saveRecords(Sparse.class);
+            case "json" -> rows.writeJson(table()).saveRecords(Sparse.class);
+            default -> ParquetFiles.write(rows, table()).saveRecords(Sparse.class);
+        }
+        for (Condition thirds : List.of(
+                column("small").in(thirds(i -> i)),
+                column("small").in(thirds(i -> (long) i), 1L << 32 | 1, 65_537),
+                column("small").in(thirds(i -> i), 1.5),
+                column("small").in(thirds(i -> i == 3 ? BigDecimal.valueOf(300, 2) : i)),
+                column("name").in(thirds(i -> "é" + i), "É1", "é1 "),
+                column("day").in(thirds(DAY::plusDays)),
+                column("day").in(thirds(i -> DAY.plusDays(i).toString())),
+                column("time").in(thirds(Instant::ofEpochMilli), Instant.ofEpochSecond(0, 1_000_001)))) {
+            for (boolean isIn : new boolean[] {true, false}) {
+                assertThat(read(format, isIn ? thirds : thirds.not(), Sparse.class)
+                                .collect())
+                        .as("%s is %s", thirds, isIn)
+                        .extracting(Sparse::id)
+                        .containsExactly(all.stream()
+                                .filter(row -> row.name() != null && (row.id() % 100 % 3 == 0) == isIn)
+                                .map(Sparse::id)
+                                .toArray(Integer[]::new));
+            }
+        }
+    }
+
+    private static List<Object> thirds(IntFunction<Object> constant) {
+        return IntStream.range(0, 40).mapToObj(i -> constant.apply(3 * i)).toList();
     }
 
     @ParameterizedTest

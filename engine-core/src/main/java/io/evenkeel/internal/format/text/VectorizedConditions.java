@@ -6,11 +6,15 @@ import io.evenkeel.internal.format.scan.BatchPredicate;
 import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.record.Primitives;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -20,6 +24,13 @@ import java.util.function.Function;
 public final class VectorizedConditions {
 
     private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class);
+
+    /** The classes whose values compare as equal if and only if {@code equals} says so. */
+    private static final Set<Class<?>> HASHED =
+            Set.of(Long.class, String.class, LocalDate.class, Instant.class, UUID.class);
+
+    /** Fewer comparisons of words take less time than a lookup. */
+    private static final int MIN_HASHED_VALUES = 16;
 
     /** These bits have the same meaning in {@link BatchPredicate#compared}. */
     private static final int ALL_SIDES = Values.BELOW | Values.EQUAL | Values.ABOVE | Values.APART;
@@ -108,6 +119,10 @@ public final class VectorizedConditions {
             return BatchPredicate.constant(Outcomes.canBeTrue(wanted, constants::apply));
         }
         ScanLayout only = names.size() == 1 ? columns.get(names.iterator().next()) : null;
+        Optional<BatchPredicate> lookup = only == null ? Optional.empty() : inSet(node, isNegated, only);
+        if (lookup.isPresent()) {
+            return lookup.get();
+        }
         boolean isJunction = node instanceof ConditionNode.AllOf || node instanceof ConditionNode.AnyOf;
         if (only == null || (isJunction && !BatchPredicate.hasDictionary(only))) {
             return BatchPredicate.combined(
@@ -123,14 +138,39 @@ public final class VectorizedConditions {
                 }));
     }
 
+    /** Returns a hash lookup for a long {@code IN} list whose constants match exactly the values that they equal. */
+    private static Optional<BatchPredicate> inSet(ConditionNode node, boolean isNegated, ScanLayout column) {
+        Class<?> type = typeOf(column);
+        Class<?> keyType = INTEGERS.contains(type) ? Long.class : type;
+        if (!(node instanceof ConditionNode.AnyOf any)
+                || any.conditions().size() < MIN_HASHED_VALUES
+                || !HASHED.contains(keyType)) {
+            return Optional.empty();
+        }
+        Set<Object> keys = new HashSet<>();
+        for (ConditionNode operand : any.conditions()) {
+            if (!(untyped(operand, type) instanceof ConditionNode.Compared compared)
+                    || compared.comparison() != ConditionNode.Comparison.EQUAL
+                    || !keyType.isInstance(widened(compared.value(), type))) {
+                return Optional.empty();
+            }
+            keys.add(widened(compared.value(), type));
+        }
+        return Optional.of(BatchPredicate.ofValues(
+                column, value -> value != null && keys.contains(widened(value, type)) != isNegated));
+    }
+
+    /** Removes a conversion that changes no value of a type. */
+    private static ConditionNode untyped(ConditionNode leaf, Class<?> type) {
+        return leaf instanceof ConditionNode.Typed typed
+                        && (typed.type() == type || INTEGERS.containsAll(List.of(type, typed.type())))
+                ? typed.condition()
+                : leaf;
+    }
+
     private static Optional<BatchPredicate> onWords(ConditionNode leaf, boolean isNegated, ScanLayout column) {
         Class<?> type = typeOf(column);
-        ConditionNode untyped = leaf;
-        if (leaf instanceof ConditionNode.Typed typed
-                && (typed.type() == type || INTEGERS.containsAll(List.of(type, typed.type())))) {
-            untyped = typed.condition(); // the conversion changes no value
-        }
-        if (!(untyped instanceof ConditionNode.Compared compared)
+        if (!(untyped(leaf, type) instanceof ConditionNode.Compared compared)
                 || !(widened(compared.value(), type) instanceof Comparable<?> constant)
                 || constant.equals(Double.NaN)) {
             return Optional.empty();
