@@ -48,6 +48,10 @@ final class CookbookTest {
         sold = [Sold[basket=1, day=2026-05-01, product=cup, units=1], Sold[basket=1, day=2026-05-01, product=tea, units=2]]
         names = [cup, tea]
         unitsSold = [{product=cup, units=1}, {product=tea, units=2}]
+        pages = [Pages[visitor=ann, millis=[10, 30, 90], pages=/cart /tea], Pages[visitor=bob, millis=[20], pages=/tea]]
+        visits = [Visit[visitor=ann, hits=1, length=PT0S], Visit[visitor=ann, hits=2, length=PT10M], \
+        Visit[visitor=bob, hits=1, length=PT0S]]
+        stepsTaken = [(ann, 2), (bob, 1)]
         """;
 
     @Test
@@ -62,7 +66,7 @@ final class CookbookTest {
                     .formatted(parts[0], order));
             expected.add(parts[1].replace(" in order", ""));
         }
-        assertThat(expected).hasSize(29).hasSize(blocks.size() - 1);
+        assertThat(expected).hasSize(32).hasSize(blocks.size() - 1);
         PageProgram program =
                 new PageProgram(blocks.stream().map(PageProgram::text).collect(Collectors.joining()));
         assertThat(program.run(directory, "", "", prints + "session.close();").lines())
