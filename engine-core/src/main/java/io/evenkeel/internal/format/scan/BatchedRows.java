@@ -21,6 +21,10 @@ public final class BatchedRows {
 
     private final ScanBatch open;
     private @Nullable ColumnRows batch;
+
+    /** Creates the rows of {@link #batch} for sinks that take no batches; null before the first of them. */
+    private @Nullable IntFunction<@Nullable Object> singleRows;
+
     private int next;
     private @Nullable Exception failure;
     private int rejections;
@@ -66,6 +70,20 @@ public final class BatchedRows {
     /** Passes all rows to any sink, for a reader that cannot continue row by row. */
     public boolean pushAll(Sink<? super Object> sink, Reader reader) throws Exception {
         return deliver(sink) && push(sink, reader, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Passes on the next row if it is in the middle of a batch whose rows are delivered one by one.
+     * Otherwise returns false, and the caller pushes the row.
+     */
+    @SuppressWarnings("NullAway") // rows may be null
+    boolean tryPull(Sink<? super Object> sink) throws Exception {
+        IntFunction<@Nullable Object> rows = singleRows;
+        if (rows == null || batch == null || next + 1 >= batch.size()) {
+            return false;
+        }
+        sink.accept(rows.apply(next++));
+        return true;
     }
 
     /** Prunes columns from the first row on, for a reader to which opening a column is expensive. */
@@ -171,6 +189,7 @@ public final class BatchedRows {
             before += next;
             next = 0;
             batch = null;
+            singleRows = null;
             open.clear();
         }
         return wantsMore;
@@ -185,7 +204,8 @@ public final class BatchedRows {
     /** Keeps {@link #given} exact at each row, because the sink may ask for it. */
     @SuppressWarnings("NullAway") // rows may be null
     private boolean deliverEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
-        IntFunction<@Nullable Object> rows = given.byPosition();
+        IntFunction<@Nullable Object> rows = singleRows == null ? given.byPosition() : singleRows;
+        singleRows = rows;
         while (next < given.size()) {
             if (!sink.accept(rows.apply(next++))) {
                 return false;

@@ -17,7 +17,12 @@ public interface ScanRecords<R> extends Records<R> {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // the batches have rows of this type
     default boolean tryAdvance(Sink<? super R> sink) throws Exception {
+        BatchedRows batches = batches();
+        if (batches != null && batches.tryPull((Sink<Object>) sink)) {
+            return true;
+        }
         return !forEachRemaining(row -> {
             sink.accept(row);
             return false;
