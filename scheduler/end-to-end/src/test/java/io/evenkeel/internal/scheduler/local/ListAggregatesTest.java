@@ -67,6 +67,7 @@ final class ListAggregatesTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // the count skips null
     void theOtherAggregatesAreComputedAfterOneShuffleOfTheRows() {
         Dataset<Summary> summaries = session.of(sales)
                 .aggregateBy(
