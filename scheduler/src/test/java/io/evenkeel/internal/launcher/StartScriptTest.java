@@ -296,7 +296,8 @@ final class StartScriptTest {
                 .containsSubsequence("-Xmn128m", "-Xmn256m", "-Xms512m");
         assertThat(script(List.of("submit", "--driver-memory", "1t", "a")).jvmOptions())
                 .contains("-Xmn512m", "-Xms1024m");
-        for (String own : List.of("-Xmn1g", "-Xms2g", "-XX:MaxNewSize=1g", "-XX:MinHeapSize=2g", "-XX:+UseG1GC")) {
+        for (String own : List.of(
+                "-Xmn1g", "-Xms2g", "-XX:MaxNewSize=1g", "-XX:MinHeapSize=2g", "-XX:+UseG1GC", "-XX:Flags=own.flags")) {
             assertThat(script(List.of("submit", "--driver-memory", "3g", "--driver-java-options", own, "a"))
                             .jvmOptions())
                     .contains(own)
