@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -108,6 +109,9 @@ class PredicateConstantsTest {
             @Nullable LocalDate day,
             @Nullable Instant time) {}
 
+    record Wrapped(
+            int id, Optional<Short> small, Optional<String> name, Optional<LocalDate> day, Optional<Instant> time) {}
+
     /** Long lists are hashed, unless a constant has another type than the column. */
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
@@ -138,6 +142,12 @@ class PredicateConstantsTest {
                 column("day").in(thirds(i -> DAY.plusDays(i).toString())),
                 column("time").in(thirds(Instant::ofEpochMilli), Instant.ofEpochSecond(0, 1_000_001)))) {
             for (boolean isIn : new boolean[] {true, false}) {
+                assertThat(read(format, isIn ? thirds : thirds.not(), Wrapped.class)
+                                .map(Wrapped::id)
+                                .collect())
+                        .isEqualTo(read(format, isIn ? thirds : thirds.not(), Sparse.class)
+                                .map(Sparse::id)
+                                .collect());
                 assertThat(read(format, isIn ? thirds : thirds.not(), Sparse.class)
                                 .collect())
                         .as("%s is %s", thirds, isIn)
