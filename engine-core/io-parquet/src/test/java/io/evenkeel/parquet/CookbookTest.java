@@ -49,8 +49,9 @@ final class CookbookTest {
         names = [cup, tea]
         unitsSold = [{product=cup, units=1}, {product=tea, units=2}]
         pages = [Pages[visitor=ann, millis=[10, 30, 90], pages=/cart /tea], Pages[visitor=bob, millis=[20], pages=/tea]]
-        visits = [Visit[visitor=ann, hits=1, length=PT0S], Visit[visitor=ann, hits=2, length=PT10M], \
-        Visit[visitor=bob, hits=1, length=PT0S]]
+        visits = [Visit[visitor=ann, start=2026-05-01T10:00:00Z, end=2026-05-01T10:10:00Z, hits=2], \
+        Visit[visitor=ann, start=2026-05-01T12:00:00Z, end=2026-05-01T12:00:00Z, hits=1], \
+        Visit[visitor=bob, start=2026-05-02T09:00:00Z, end=2026-05-02T09:00:00Z, hits=1]]
         stepsTaken = [(ann, 2), (bob, 1)]
         """;
 
