@@ -59,7 +59,7 @@ final class Combining {
         } else if (isShuffled
                 && (Combiner<?, ?>) combiner instanceof PartsCombiner<?> several
                 && GroupStates.appliesTo(several.parts())) {
-            return (KeyedDataset<K, C>) rows.groupedByKey(site).mapped(site, new GroupStates(several.parts()));
+            return (KeyedDataset<K, C>) GroupStates.plan(rows, site, several.parts());
         } else if (isShuffled && (countsNull || combiner.equals(DistinctCount.COMBINER))) {
             return (KeyedDataset<K, C>) Combining.<K>distinctCounts(rows.session, side, site, countsNull);
         } else if (isShuffled && (Combiner<?, ?>) combiner instanceof PartsCombiner<?> several && regroups(several)) {

@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.ValueLists;
 import io.evenkeel.internal.exec.group.CollectedValues;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Purity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ record GroupStates(List<PartsCombiner.Part> parts) implements SerializableFuncti
      */
     static boolean appliesTo(List<PartsCombiner.Part> parts) {
         return parts.stream().anyMatch(GroupStates::isList) && parts.stream().allMatch(GroupStates::isPure);
+    }
+
+    /** Returns the states of each key, for parts that it {@linkplain #appliesTo applies to}. */
+    static <K> KeyedDataset<K, Object[]> plan(KeyedDataset<K, ?> rows, CallSite site, List<PartsCombiner.Part> parts) {
+        return rows.groupedByKey(site).mapped(site, new GroupStates(parts));
     }
 
     private static boolean isPure(PartsCombiner.Part part) {

@@ -163,10 +163,8 @@ final class GroupedColumns {
         if (!keys.isEmpty()
                 && GroupStates.appliesTo(parts)
                 && KeyPartitioning.of(rows, key).isEmpty()) {
-            return KeyedDataset.projected(session, rows, site, key, SameValue.function())
-                    .groupedByKey(site)
-                    .mapped(site, new GroupStates(parts))
-                    .node;
+            KeyedDataset<Object, ?> keyed = KeyedDataset.projected(session, rows, site, key, SameValue.function());
+            return GroupStates.plan(keyed, site, parts).node;
         }
         return parts.stream().anyMatch(DistinctCounts::isDistinct)
                 ? new DistinctCounts(session, site, keys.isEmpty()).plan(rows, key, parts)

@@ -77,10 +77,11 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         if (Runtime.version().feature() == 17) {
             options.add("-XX:InlineFrequencyCount=40000");
         }
-        if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
+        ByteSize heapSize = ByteSize.parse(heap, "b");
+        if (heapSize.compareTo(LARGE_HEAP) > 0) {
             options.addAll(YOUNG);
         }
-        long heapMib = ByteSize.parse(heap, "b").bytes() >> 20;
+        long heapMib = heapSize.bytes() >> 20;
         if (heapMib >= 2048) {
             long youngMib = Math.min(heapMib / 12, 512);
             options.addAll(List.of("-Xmn" + youngMib + "m", "-Xms" + 2 * youngMib + "m"));
