@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** An {@link AllNumbers} array per group. Their total size is known exactly. */
 final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     private static final double[] NONE = {0};
-    private static final int PREFETCHED = 1 << 8;
 
     private final AllNumbers<V> combiner;
     private double[][] numbers = {};
@@ -54,23 +53,18 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) {
         double[] taken = rows.doubles(input);
-        for (int from = 0; from < rows.size(); from += PREFETCHED) {
-            int to = Math.min(rows.size(), from + PREFETCHED);
-            if (numbers.length > CACHED_GROUPS) {
-                prefetch(groups, from, to);
-            }
-            for (int row = from; row < to; row++) {
-                int group = id(groups[row]);
-                put(group, AllNumbers.with(numbers[group], taken[row]));
-            }
+        prefetch(groups, rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            int group = id(groups[row]);
+            put(group, AllNumbers.with(numbers[group], taken[row]));
         }
         return input + 1;
     }
 
-    /** Loads the counts of some groups. The loads are independent, so their cache misses overlap. */
-    private void prefetch(int[] groups, int from, int to) {
+    @Override
+    void prefetch(int[] groups, int count) {
         double sum = 0;
-        for (int row = from; row < to; row++) {
+        for (int row = 0; row < count && numbers.length > CACHED_GROUPS; row++) {
             sum += numbers[id(groups[row])][0];
         }
         prefetched = sum;
