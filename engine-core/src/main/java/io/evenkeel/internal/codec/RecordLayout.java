@@ -8,8 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyCodec descriptor of the key's codec
  * @param valueCodec descriptor of the value's codec
+ * @param section distinguishes the runs of a type that alternates with another. A reducer gets the rows of a map output layout by
+ *     layout, so they keep their order only if no layout returns. It is not needed to decode them, and index files omit it
  */
-public record RecordLayout(String keyCodec, String valueCodec) implements Serializable {
+public record RecordLayout(String keyCodec, String valueCodec, int section) implements Serializable {
+
+    /** Creates the layout of a map output's first section. */
+    public RecordLayout(String keyCodec, String valueCodec) {
+        this(keyCodec, valueCodec, 0);
+    }
 
     /** Returns the type of the pairs. */
     public RowType rowType(CodecRegistry codecs) {
@@ -21,11 +28,12 @@ public record RecordLayout(String keyCodec, String valueCodec) implements Serial
     public boolean equals(@Nullable Object other) {
         return other instanceof RecordLayout that
                 && keyCodec.equals(that.keyCodec)
-                && valueCodec.equals(that.valueCodec);
+                && valueCodec.equals(that.valueCodec)
+                && section == that.section;
     }
 
     @Override
     public int hashCode() {
-        return 31 * keyCodec.hashCode() + valueCodec.hashCode();
+        return 31 * keyCodec.hashCode() + valueCodec.hashCode() + section;
     }
 }

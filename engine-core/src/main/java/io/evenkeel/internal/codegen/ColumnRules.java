@@ -15,11 +15,13 @@ import java.util.BitSet;
  * @param vectorizes whether operators receive batches
  * @param prunes whether columns that no function reads are pruned
  * @param eliminatesCalls whether calls of pure functions are skipped or memoised
+ * @param bypassesCombining whether rows may bypass a partial aggregation that would hardly shrink them
  * @param poisons whether pruned columns hold conspicuous values, so that tests notice a read of them
  */
-public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminatesCalls, boolean poisons) {
+public record ColumnRules(
+        boolean vectorizes, boolean prunes, boolean eliminatesCalls, boolean bypassesCombining, boolean poisons) {
 
-    public static final ColumnRules DEFAULT = new ColumnRules(true, true, true, false);
+    public static final ColumnRules DEFAULT = new ColumnRules(true, true, true, true, false);
 
     static final String POISON_STRING = "<pruned>";
 
@@ -63,6 +65,7 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
                 settings.isEnabled(RuleName.VECTORIZE),
                 settings.isEnabled(RuleName.PRUNE_COLUMNS),
                 settings.isEnabled(RuleName.ELIMINATE_PURE_CALLS),
+                settings.isEnabled(RuleName.BYPASS_COMBINING),
                 configuration.get(OptimizerSettings.POISON_PRUNED_COLUMNS));
         return rules.equals(DEFAULT) ? DEFAULT : rules;
     }

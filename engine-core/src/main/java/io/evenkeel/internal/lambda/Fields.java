@@ -188,7 +188,7 @@ final class Fields {
     }
 
     /** Resolves a field as JVMS 5.4.3.2 does. */
-    private static @Nullable Field resolve(Class<?> owner, String name, Class<?> type) {
+    static @Nullable Field resolve(Class<?> owner, String name, Class<?> type) {
         for (Field field : owner.getDeclaredFields()) {
             if (field.getName().equals(name) && field.getType() == type) {
                 return field;

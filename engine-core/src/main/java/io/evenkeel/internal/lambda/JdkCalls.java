@@ -81,7 +81,7 @@ final class JdkCalls {
             Set.of(StringBuilder.class, StringJoiner.class, Matcher.class, ArrayList.class);
 
     /** Methods of the classes above that depend on the clock, on chance, on system properties or on identity. */
-    private static final Set<String> IMPURE = Set.of(
+    static final Set<String> IMPURE = Set.of(
             "now",
             "random",
             "randomUUID",

@@ -33,6 +33,9 @@ public final class WriteSubpartitions {
     /** The size of the input files for each subpartition. */
     private static final long FILE_BYTES = 4 << 20;
 
+    /** States that are objects take about this many times the memory of columns. */
+    private static final int OBJECT_FACTOR = 8;
+
     /** The number for each partition: 1 turns the rule off, and 0 derives it from the input. */
     private final int configured;
 
@@ -58,7 +61,7 @@ public final class WriteSubpartitions {
      * Decides for the shuffles of a job that no earlier job had. A JDBC ledger expects the orders of earlier releases.
      */
     public void plan(List<PlanNode> nodes, PartitionVisibility sight) {
-        long bySize = configured == 0 ? fileBytes(nodes) / FILE_BYTES : 0;
+        long fileBytes = configured == 0 ? fileBytes(nodes) : 0;
         Set<PlanNode> joinedInPlace = new HashSet<>();
         for (PlanNode node : nodes) {
             if (node instanceof MergeNode
@@ -68,6 +71,9 @@ public final class WriteSubpartitions {
         }
         for (PlanNode node : nodes) {
             if (node instanceof ReduceNode reduce) {
+                boolean hasObjects = reduce.operator() instanceof ReduceOperator.Aggregate aggregate
+                        && aggregate.combiner().mayBuildObjects();
+                long bySize = fileBytes * (hasObjects ? OBJECT_FACTOR : 1) / FILE_BYTES;
                 int inAll = (int) Math.min(
                         OptimizerSettings.MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
                 int count = sight == PartitionVisibility.NUMBERS || !gains(reduce, joinedInPlace.contains(reduce))

@@ -265,7 +265,14 @@ final class ShuffleTask {
         if (combiner != null) {
             AggregationContext aggregation = AggregationContext.of(context, rules, spills);
             return new PartialAggregation(
-                    functions.key(), functions.value(), combiner, aggregation, exchange, combineBytes, checksum);
+                    functions.key(),
+                    functions.value(),
+                    combiner,
+                    aggregation,
+                    exchange,
+                    output.spec().reducers(),
+                    combineBytes,
+                    checksum);
         }
         return new PartitionedOutput(functions.key(), functions.value(), exchange);
     }

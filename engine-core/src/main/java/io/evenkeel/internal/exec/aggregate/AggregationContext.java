@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codegen.ColumnRules;
+import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.exec.operator.FailureReport;
 import io.evenkeel.internal.spill.SpillContext;
@@ -29,9 +30,13 @@ public record AggregationContext(
                 task.codecs(), rules, spills, task::checkCancelled, FailureReport.of(task)::failedAt);
     }
 
-    /** Reports the key and the inputs at which the combiner has failed, in place of an input row that is gone. */
+    /**
+     * Reports the key and the inputs at which the combiner has failed, in place of an input row that is gone, and returns its
+     * exception.
+     */
     @SuppressWarnings("NullAway") // keys and values may be null
-    void reportFailure(Batch keys, RowValues values, int row) {
-        onFailedRow.accept(new Pair<>(keys.value(row), values.objects(row)));
+    Exception reported(Batch keys, RowValues values, FailedRowException failure) {
+        onFailedRow.accept(new Pair<>(keys.value(failure.at()), values.objects(failure.at())));
+        return failure.reason();
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * these are encoded.
  *
  * <p>If the states of a partial aggregation grow with its rows, the immutable values of columnar rows are held back in a {@link
- * DeferredRows}, also from an impure combiner.
+ * DeferredRows}, also from an impure combiner. A {@link CombiningBypass} takes precedence.
  */
 class AggregationInput implements ColumnSink {
 
@@ -62,11 +62,14 @@ class AggregationInput implements ColumnSink {
 
     private final Combiner<Object, Object> combiner;
     private final AggregationContext context;
-    private final RowWork work;
 
     /** Holds back the rows once the states have become many and large; null before that, and after it has declined rows. */
     private @Nullable DeferredRows partitioned;
 
+    /** Takes the rows once the states have become many objects; null before that, and after it has declined rows. */
+    private @Nullable CombiningBypass bypass;
+
+    private boolean mayBypass;
     private boolean mayPartition = true;
 
     private int compositeKeys;
@@ -100,11 +103,12 @@ class AggregationInput implements ColumnSink {
         this.keyOf = keyOf;
         this.valueOf = valueOf;
         this.inputs = CombinerInputs.of(combiner).orElse(List.of());
-        this.work = new RowWork(List.of(), keyOf, valueOf, inputs);
+        RowWork work = new RowWork(List.of(), keyOf, valueOf, inputs);
         this.keys = BatchBuilder.ofKeys(codecs);
         this.values = new RowValues(work, BATCH_ROWS);
         this.columnKeys = new ColumnKeys(work, keys, codecs);
         this.hasPrimitiveInputs = CombinerInputs.arePrimitive(inputs);
+        this.mayBypass = context.rules().bypassesCombining() && !inputs.isEmpty() && combiner.mayBuildObjects();
     }
 
     /** Adds all further rows to a checksum, unless that is null. */
@@ -135,7 +139,7 @@ class AggregationInput implements ColumnSink {
                 || (hasPrimitiveInputs ? values.hasOthers(0) : values.hadMutable())
                 || values.addedBytes() > MAX_BUFFERED_BYTES) {
             flush();
-            buffers &= hasPrimitiveInputs || partitioned != null || defersObjects();
+            buffers &= hasPrimitiveInputs || copiesInputs() || defersObjects();
         }
     }
 
@@ -153,7 +157,8 @@ class AggregationInput implements ColumnSink {
             isLarge = true;
             isDeferrable = !inputs.isEmpty() && combiner.isDeferrable();
         }
-        buffers = partitioned != null
+        bypassIfDue();
+        buffers = copiesInputs()
                 || ((hasPrimitiveInputs || defersObjects()) && !GroupByHash.prefersObject(keyKind, key, groups));
         if (buffers) {
             keys.add(key);
@@ -165,12 +170,31 @@ class AggregationInput implements ColumnSink {
         }
     }
 
+    private void bypassIfDue() {
+        if (mayBypass && partitioned == null && aggregation.hasManyObjects()) {
+            mayBypass = false;
+            bypass = new CombiningBypass(combiner, aggregation, context);
+        }
+    }
+
+    private void endBypass() {
+        if (bypass != null) {
+            bypass.close();
+            bypass = null;
+        }
+    }
+
+    /** Returns whether the inputs are copied into columns, and aggregated later. */
+    private boolean copiesInputs() {
+        return bypass != null || partitioned != null;
+    }
+
     /** Only for columnar rows. Their functions are pure, so they share no state with the combiner. */
     private void partitionIfDue() {
-        if (mayPartition && aggregation.gainsFromPartitions()) {
+        if (mayPartition && bypass == null && aggregation.gainsFromPartitions()) {
             mayPartition = false;
             if (!hasPrimitiveInputs && CombiningLoops.takes(combiner)) {
-                partitioned = new DeferredRows(aggregation, work, context);
+                partitioned = new DeferredRows(aggregation, combiner, context);
             }
         }
     }
@@ -185,6 +209,7 @@ class AggregationInput implements ColumnSink {
         if (partitioned != null) {
             partitioned.drain();
         }
+        endBypass();
         aggregation.finish();
     }
 
@@ -193,6 +218,7 @@ class AggregationInput implements ColumnSink {
         if (partitioned != null) {
             partitioned.close();
         }
+        endBypass();
         aggregation.close();
     }
 
@@ -203,10 +229,7 @@ class AggregationInput implements ColumnSink {
             try {
                 add(rowKeys);
             } catch (FailedRowException e) {
-                if (!onlyLastCanFail) {
-                    context.reportFailure(rowKeys, values, e.at());
-                }
-                throw e.reason();
+                throw onlyLastCanFail ? e.reason() : context.reported(rowKeys, values, e);
             }
         }
     }
@@ -217,14 +240,19 @@ class AggregationInput implements ColumnSink {
             hasPrimitiveInputs = false;
             buffers = false;
         }
+        bypassIfDue();
+        if (bypass != null && !bypass.add(rowKeys, values)) {
+            endBypass();
+            buffers = false;
+        }
         if (partitioned != null && !partitioned.add(rowKeys, values)) {
             partitioned = null;
             buffers = false;
         }
-        if (partitioned == null) {
+        if (!copiesInputs()) {
             aggregation.add(rowKeys, values);
         }
-        if (partitioned != null || aggregation.passesThrough()) {
+        if (copiesInputs() || aggregation.passesThrough()) {
             keys.clear();
         } else {
             keys.recycle();
@@ -247,6 +275,7 @@ class AggregationInput implements ColumnSink {
                 keys.clear();
                 values.clear();
             } else {
+                bypassIfDue();
                 partitionIfDue();
                 add(rowKeys);
             }
@@ -260,7 +289,7 @@ class AggregationInput implements ColumnSink {
     /** Keys are always encoded, and values unless a function of the combiner takes them as objects. */
     @Override
     public boolean encodesStrings() {
-        return hasPrimitiveInputs || aggregation.storesRows();
+        return hasPrimitiveInputs || aggregation.storesRows() || bypass != null;
     }
 
     @Override

@@ -37,6 +37,11 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
     }
 
     @Override
+    public boolean mayBuildObjects() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "all numbers";
     }

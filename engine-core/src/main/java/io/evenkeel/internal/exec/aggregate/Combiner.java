@@ -64,6 +64,11 @@ public sealed interface Combiner<V, C> extends Serializable
         return false;
     }
 
+    /** Returns whether a state may be an object of its own, such as a collection, rather than numbers or one of the values. */
+    default boolean mayBuildObjects() {
+        return false;
+    }
+
     /** Returns a description for plans. */
     String describe();
 }

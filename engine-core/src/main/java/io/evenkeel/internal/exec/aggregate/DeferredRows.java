@@ -1,8 +1,6 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
-import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +12,20 @@ import org.jspecify.annotations.Nullable;
 final class DeferredRows implements AutoCloseable {
     private final HashAggregation aggregation;
     private final AggregationContext context;
-    private final InputColumns columns;
-    private final RowValues decoded;
+    private final RawInputs raw;
     private final RowTypeMatcher matcher = new RowTypeMatcher();
     private @Nullable BufferedPartitions buffer;
 
-    DeferredRows(HashAggregation aggregation, RowWork work, AggregationContext context) {
+    DeferredRows(HashAggregation aggregation, Combiner<?, ?> combiner, AggregationContext context) {
         this.aggregation = aggregation;
         this.context = context;
-        this.columns = new InputColumns(work.inputs(), context.codecs());
-        this.decoded = new RowValues(work, Batch.MAX_ROWS);
+        this.raw = new RawInputs(combiner, context);
     }
 
     /** Takes some rows. Returns false if the caller must aggregate these and all later rows; the earlier ones then have been. */
     boolean add(Batch keys, RowValues values) throws Exception {
         context.checkCancelled().run();
-        Batch inputs = aggregation.passesThrough() ? null : columns.encode(values);
+        Batch inputs = aggregation.passesThrough() ? null : raw.encode(values);
         if (inputs == null) {
             drain();
             return false;
@@ -53,13 +49,7 @@ final class DeferredRows implements AutoCloseable {
     void drain() throws Exception {
         for (BatchSource partition; buffer != null && (partition = buffer.next()) != null; ) {
             for (Batch pairs = partition.next(); pairs != null; pairs = partition.next()) {
-                columns.decode(pairs.values(), decoded);
-                try {
-                    aggregation.add(pairs.keys(), decoded);
-                } catch (FailedRowException e) {
-                    context.reportFailure(pairs.keys(), decoded, e.at());
-                    throw e.reason();
-                }
+                raw.decode(pairs, aggregation::add);
             }
             aggregation.flush(true);
         }

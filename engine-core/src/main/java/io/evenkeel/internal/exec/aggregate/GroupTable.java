@@ -10,6 +10,7 @@ import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
 import java.util.Arrays;
@@ -46,6 +47,9 @@ public final class GroupTable {
     /** Null unless the combiner consists of functions that may be compiled. */
     private final @Nullable Reduction reduction;
 
+    /** Null unless it may have to merge such rows. */
+    private final @Nullable RawInputs raw;
+
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
 
@@ -72,11 +76,31 @@ public final class GroupTable {
     }
 
     GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs, Compiled compiled, SpareArrays arrays) {
+        this(combiner, codecs, compiled, arrays, null);
+    }
+
+    /** Returns a table that merges states and {@link RawInputs} in any order. */
+    static GroupTable withRawInputs(Combiner<Object, Object> combiner, AggregationContext context) {
+        return new GroupTable(
+                combiner,
+                context.codecs(),
+                Compiled.NONE,
+                context.spills().memory().spareArrays(),
+                new RawInputs(combiner, context));
+    }
+
+    private GroupTable(
+            Combiner<Object, Object> combiner,
+            CodecRegistry codecs,
+            Compiled compiled,
+            SpareArrays arrays,
+            @Nullable RawInputs raw) {
         this.arrays = arrays;
         this.combiner = combiner;
         this.codecs = codecs;
+        this.raw = raw;
         if (combiner instanceof ObjectCombiner<Object, Object> own) {
-            ValueColumns values = new ValueColumns(codecs);
+            ValueColumns values = new ValueColumns(BatchBuilder.ofValues(codecs), 0);
             boolean folds = compiled == Compiled.ALL && !own.isReduce();
             this.firstValues = own.create() instanceof SameValue ? values : null;
             this.reduction =
@@ -97,6 +121,8 @@ public final class GroupTable {
     private GroupedAccumulator<Object, Object> newStates(Combiner<Object, Object> of) {
         if ((Combiner<?, ?>) of instanceof PartsCombiner<?> several) {
             return several.accumulator(this::newStates);
+        } else if (raw != null && of instanceof ObjectCombiner) {
+            return new GroupedRuns(of);
         }
         Optional<SelectionInput> selection =
                 !takesObjects && of instanceof ObjectCombiner<?, ?> own ? selectionOf(own) : Optional.empty();
@@ -242,6 +268,10 @@ public final class GroupTable {
     /** Adds a batch of rows. */
     void add(Batch rowKeys, RowValues values) throws FailedRowException {
         addKeys(rowKeys);
+        addToGroups(values);
+    }
+
+    private void addToGroups(RowValues values) throws FailedRowException {
         accumulate(states, values);
         for (int row = 0, count = states.holdsObjects() ? values.size() : 0; row < count; row++) {
             sizes.update(GroupedAccumulator.id(groups[row]), 0);
@@ -320,7 +350,7 @@ public final class GroupTable {
             int room = maxGroups - size();
             Batch first = rest.slice(0, Math.min(room, rest.size()));
             addKeys(first.keys());
-            mergeStates(first.values(), rest == pairs ? objects : null);
+            mergeStates(first, rest == pairs ? objects : null);
             if (first == rest) {
                 return null;
             }
@@ -342,13 +372,17 @@ public final class GroupTable {
             groups[i] = groups[known[i]];
         }
         if (known.length > 0) {
-            mergeStates(pairs.values().picked(known, known.length), null);
+            mergeStates(pairs.picked(known, known.length), null);
         }
         return others.length == 0 ? null : pairs.picked(others, others.length);
     }
 
-    private void mergeStates(Batch partial, @Nullable Object @Nullable [] objects) throws Exception {
-        if (objects == null || columns.mergesColumns(states, partial.rowType())) {
+    private void mergeStates(Batch pairs, @Nullable Object @Nullable [] objects) throws Exception {
+        Batch partial = pairs.values();
+        if (raw != null && RawInputs.isRaw(partial.rowType())) {
+            raw.decode(pairs, (rowKeys, inputs) -> addToGroups(inputs));
+            return;
+        } else if (objects == null || columns.mergesColumns(states, partial.rowType())) {
             columns.merge(states, groups, partial);
         } else {
             StateColumns.mergeObjects(states, groups, partial.size(), row -> objects[row]);

@@ -41,6 +41,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         PARTIAL,
         /** Merges states after a shuffle. */
         FINAL,
+        /** Does the same for a shuffle that also has {@link RawInputs}. */
+        FINAL_WITH_RAW_INPUTS,
         /** Turns rows that are already partitioned by key into one state per key. */
         SINGLE
     }
@@ -50,6 +52,12 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         void write(Batch pairs) throws Exception;
 
         void write(@Nullable Object key, @Nullable Object state) throws Exception;
+
+        /** Takes keys with {@link RawInputs}. */
+        void writeRaw(Batch pairs) throws Exception;
+
+        /** Returns the number of partitions among which the keys are divided. */
+        int reducers();
     }
 
     /** The size limit of a table, which keeps its arrays within the maximum array length. */
@@ -75,6 +83,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     static final long MIN_PARTITIONED_BYTES = 1 << 22;
 
     private static final int MIN_PARTITIONED_GROUPS = 1 << 8;
+
+    /** With this many groups, states that are objects no longer fit the CPU cache. */
+    private static final int MANY_OBJECTS = 1 << 14;
 
     private final Step step;
     private final Combiner<Object, Object> combiner;
@@ -115,11 +126,13 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         this.step = step;
         this.combiner = combiner;
         GroupTable.Compiled compiled = step == Step.FINAL ? GroupTable.Compiled.MERGE : GroupTable.Compiled.ALL;
-        this.table = new GroupTable(
-                combiner,
-                context.codecs(),
-                context.rules().eliminatesCalls() ? compiled : GroupTable.Compiled.NONE,
-                context.spills().memory().spareArrays());
+        this.table = step == Step.FINAL_WITH_RAW_INPUTS
+                ? GroupTable.withRawInputs(combiner, context)
+                : new GroupTable(
+                        combiner,
+                        context.codecs(),
+                        context.rules().eliminatesCalls() ? compiled : GroupTable.Compiled.NONE,
+                        context.spills().memory().spareArrays());
         this.spilled = new SpilledStates(context.spills());
         this.output = output;
         this.taskMemory = context.spills().memory();
@@ -142,7 +155,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     @Override
     public String name() {
-        return step.name().toLowerCase(Locale.ROOT) + " aggregation";
+        return (step == Step.FINAL_WITH_RAW_INPUTS ? Step.FINAL : step).name().toLowerCase(Locale.ROOT)
+                + " aggregation";
     }
 
     /** Returns whether rows go straight to the output, which may share the dictionaries of their keys. */
@@ -163,6 +177,20 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Returns whether the rows of the partial step should go through a {@link DeferredRows}. */
     boolean gainsFromPartitions() {
         return gainsFromPartitions;
+    }
+
+    /** Returns whether this is the partial step, and its states are many or large objects that are encoded one by one. */
+    boolean hasManyObjects() {
+        return step == Step.PARTIAL && (gainsFromPartitions || table.size() >= MANY_OBJECTS) && !table.isColumnar();
+    }
+
+    /** Returns the output of the partial step. */
+    Output output() {
+        return Objects.requireNonNull(output);
+    }
+
+    long maxBytes() {
+        return maxBytes;
     }
 
     /** Returns a buffer for such rows, or null if there is no memory for it. */
@@ -193,7 +221,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             makeRoom(keys.size(), 0);
         }
         if (controller.passesThrough()) {
-            table.passThrough(keys, values, Objects.requireNonNull(output));
+            table.passThrough(keys, values, output());
         } else {
             table.add(keys, values);
             controller.addRows(keys.size(), table.size());
@@ -286,7 +314,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
-        try (BatchSource pairs = range.batches(0)) {
+        table.widen(range.keyType());
+        try (BatchSource pairs = step == Step.FINAL_WITH_RAW_INPUTS ? range.batchesAsWritten(0) : range.batches(0)) {
             merge(pairs, () -> range.estimatedRows(0), range.heldBytes() / 2);
         }
     }
@@ -384,7 +413,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     private void writeGroups() throws Exception {
         while (nextGroup < table.size()) {
-            Objects.requireNonNull(output).write(takePairs());
+            output().write(takePairs());
         }
     }
 

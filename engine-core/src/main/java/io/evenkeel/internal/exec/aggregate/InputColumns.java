@@ -14,6 +14,7 @@ import io.evenkeel.internal.vector.BatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ final class InputColumns {
     private final List<RowWork.Input> inputs;
     private final CodecRegistry codecs;
     private final List<BatchBuilder> builders;
+    private final List<ValueColumns> copiers;
     private final List<BatchDecoder> decoders;
 
     InputColumns(List<RowWork.Input> inputs, CodecRegistry codecs) {
@@ -31,6 +33,9 @@ final class InputColumns {
         this.codecs = codecs;
         this.builders =
                 inputs.stream().map(input -> BatchBuilder.ofValues(codecs)).toList();
+        this.copiers = IntStream.range(0, inputs.size())
+                .mapToObj(input -> new ValueColumns(builders.get(input), input))
+                .toList();
         this.decoders = inputs.stream().map(input -> new BatchDecoder()).toList();
     }
 
@@ -41,10 +46,12 @@ final class InputColumns {
         try {
             for (BatchBuilder builder : builders) {
                 builder.clear();
-                if (!encode(rows, columns.size(), builder)) {
+                Batch copied = copiers.get(columns.size()).copy(rows);
+                if ((copied == null && !encode(rows, columns.size(), builder))
+                        || !RowDecoder.isImmutable(builder.rowType())) {
                     return null;
                 }
-                columns.add(builder.build());
+                columns.add(copied != null ? copied : builder.build());
             }
         } catch (Exception e) {
             throw rows.failed(e);

@@ -87,6 +87,11 @@ public record ObjectCombiner<V, C>(
     }
 
     @Override
+    public boolean mayBuildObjects() {
+        return !(create instanceof SameValue);
+    }
+
+    @Override
     public String describe() {
         return "by a function";
     }

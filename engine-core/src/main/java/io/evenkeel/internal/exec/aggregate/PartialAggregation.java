@@ -16,6 +16,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
     /**
      * Creates the operator, which takes over the writer.
      *
+     * @param reducers the number of partitions of the shuffle
      * @param maxBytes the memory limit of its hash table
      * @param checksum takes the rows before they are combined; null if they are not checked
      */
@@ -25,10 +26,11 @@ public final class PartialAggregation extends AggregationInput implements RowOut
             Combiner<Object, Object> combiner,
             AggregationContext context,
             ExchangeWriter output,
+            int reducers,
             long maxBytes,
             @Nullable KeyChecksum checksum) {
         super(
-                HashAggregation.partial(combiner, context, new ToExchange(output), maxBytes),
+                HashAggregation.partial(combiner, context, new ToExchange(output, reducers), maxBytes),
                 key,
                 value,
                 combiner,
@@ -37,11 +39,16 @@ public final class PartialAggregation extends AggregationInput implements RowOut
         checkWith(checksum);
     }
 
-    private record ToExchange(ExchangeWriter writer) implements HashAggregation.Output {
+    private record ToExchange(ExchangeWriter writer, int reducers) implements HashAggregation.Output {
 
         @Override
         public void write(Batch pairs) throws Exception {
             writer.write(pairs);
+        }
+
+        @Override
+        public void writeRaw(Batch pairs) throws Exception {
+            writer.writeApart(pairs);
         }
 
         @Override

@@ -88,6 +88,11 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
     }
 
     @Override
+    public boolean mayBuildObjects() {
+        return parts.stream().anyMatch(part -> part.combiner().mayBuildObjects());
+    }
+
+    @Override
     public String describe() {
         return "in " + parts.size() + " ways";
     }

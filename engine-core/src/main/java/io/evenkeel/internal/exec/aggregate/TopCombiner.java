@@ -57,6 +57,11 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
     }
 
     @Override
+    public boolean mayBuildObjects() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "the largest " + count;
     }

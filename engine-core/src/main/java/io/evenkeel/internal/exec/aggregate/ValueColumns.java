@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
@@ -14,24 +13,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies the values of an aggregation that are columns of its input into a batch. Confined to the task's thread. */
 final class ValueColumns {
-    /** Stays empty, and only chooses the row type. */
     private final BatchBuilder types;
 
+    private final RowTypeMatcher matcher = new RowTypeMatcher();
+    private final int input;
     private @Nullable RecordLoops loops;
     private @Nullable RowProjection projection;
     private @Nullable Batch copied;
 
-    ValueColumns(CodecRegistry codecs) {
-        this.types = BatchBuilder.ofValues(codecs);
+    /**
+     * @param types chooses the row type; must be empty during {@link #copy}
+     * @param input the index of the input that it copies
+     */
+    ValueColumns(BatchBuilder types, int input) {
+        this.input = input;
+        this.types = types;
     }
 
     /**
-     * Returns the first input in a reused batch that is valid as long as the rows; null if it has to be copied as
+     * Returns the input in a reused batch that is valid as long as the rows; null if it has to be copied as
      * objects.
      */
     @Nullable
     Batch copy(RowValues rows) {
-        LateValues late = rows.late(0);
+        LateValues late = rows.late(input);
         RowForm form = late == null ? null : late.copied();
         if (form == null) {
             return null;
@@ -48,7 +53,9 @@ final class ValueColumns {
                 : RowProjection.of(values, SameValue.function()).orElse(null);
         if (projection == null) {
             return null;
-        } else if (copied != null && projection.project(values, positions, rows.size(), copied)) {
+        } else if (copied != null
+                && matcher.matches(types.rowType(), copied.rowType())
+                && projection.project(values, positions, rows.size(), copied)) {
             return copied;
         }
         types.widen(values.row(positions[0]));

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * detection, and passes each reducer's rows to the shuffle writer as serialised batches.
  *
  * <p>Rows are buffered so that each reducer gets many at a time; with little memory the serialised batches just get smaller.
- * The rows of a reducer keep their order, whichever way they arrive.
+ * The rows of a reducer keep their order, whichever way they arrive, unless their type returns to an earlier one within a
+ * {@linkplain RecordLayout#section section}.
  *
  * <p>Partitions are computed per batch, unless that would mean decoding keys that arrived as objects or calling user code on
  * them. Such a key is partitioned on arrival, which also attributes a failure to the right row.
@@ -56,6 +57,9 @@ public final class ExchangeWriter implements Closeable {
     private boolean partitionsOnArrival;
     private boolean wasDenied;
     private @Nullable RecordLayout announced;
+
+    /** The current section, which is odd for the rows of {@link #writeApart}. */
+    private int section;
 
     // per row of the current batch
     private int[] partitions = {};
@@ -112,9 +116,29 @@ public final class ExchangeWriter implements Closeable {
 
     /** Writes pairs of any row type. The batch is not retained. */
     public void write(Batch pairs) throws Exception {
+        write(pairs, false);
+    }
+
+    /** Works like {@link #write(Batch)} for pairs that alternate with those of the other methods, and differ in their type. */
+    public void writeApart(Batch pairs) throws Exception {
+        write(pairs, true);
+    }
+
+    private void write(Batch pairs, boolean isApart) throws Exception {
         drainBuilder();
         if (pairs.size() > 0) {
+            enterSection(isApart);
             partitionAndBuffer(pairs);
+        }
+    }
+
+    private void enterSection(boolean isApart) throws IOException {
+        if (isApart != (section % 2 == 1)) {
+            if (buffer != null) {
+                buffer.flush();
+            }
+            bufferedType = null;
+            section++;
         }
     }
 
@@ -152,15 +176,17 @@ public final class ExchangeWriter implements Closeable {
         if (builder.size() > 0 || buffer != null) {
             flush();
         }
-        if (!layout.equals(announced)) {
-            announce(layout);
-        }
+        enterSection(layout.section() % 2 == 1);
+        announce(layout);
         shuffle.write(reducer, bytes, 0, bytes.length, rows);
     }
 
     private void announce(RecordLayout layout) throws IOException {
-        shuffle.layout(layout);
-        announced = layout;
+        RecordLayout inSection = new RecordLayout(layout.keyCodec(), layout.valueCodec(), section);
+        if (!inSection.equals(announced)) {
+            shuffle.layout(inSection);
+            announced = inSection;
+        }
     }
 
     PartitionFunction function() {
@@ -171,6 +197,7 @@ public final class ExchangeWriter implements Closeable {
         if (builder.size() == 0) {
             return;
         }
+        enterSection(false);
         Batch pairs = builder.build();
         if (partitionsOnArrival) {
             tracker.add(pairs, hashes, partitions, function.hasKeptKeysTogether());

@@ -316,6 +316,13 @@ public final class ReduceInputs {
                         codecs().covering(inputs.get(input).layouts().stream().map(RecordLayout::valueCodec))));
     }
 
+    /** Returns the types with which the values of an input were written. */
+    public List<RowType> valueTypes(int input) {
+        return inputs.get(input).layouts().stream()
+                .map(layout -> RowType.of(codecs().fromDescriptor(layout.valueCodec())))
+                .toList();
+    }
+
     /** Opens an input as batches of {@link #pairType}. The caller closes it. */
     public BatchSource batches(int input) {
         return batches(input, pairType(input));

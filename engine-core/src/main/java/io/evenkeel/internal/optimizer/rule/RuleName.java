@@ -14,6 +14,7 @@ public enum RuleName {
     TAKE_TOP_ROWS("TakeTopRows"),
     COALESCE_SCANS("CoalesceScans"),
     WRITE_SUBPARTITIONS("WriteSubpartitions"),
+    BYPASS_COMBINING("BypassCombining"),
     ELIMINATE_PURE_CALLS("EliminatePureCalls"),
     VECTORIZE("Vectorize");
 

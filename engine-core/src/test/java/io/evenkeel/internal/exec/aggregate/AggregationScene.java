@@ -73,7 +73,7 @@ final class AggregationScene implements AutoCloseable {
     /** @param pressureInterval all memory is asked for at one in this many rows; 0 for never */
     AggregationScene(Path directory, long memoryBytes, Random random, int pressureInterval) throws IOException {
         this.task = new SpillScene(directory, memoryBytes, SpillScene.small(3), SpillScene.anyPages(random));
-        this.context = new AggregationContext(CODECS, ColumnRules.DEFAULT, task.context(), () -> {}, failedRows::add);
+        this.context = context(new ColumnRules(true, true, true, false, false));
         this.memoryBytes = memoryBytes;
         this.random = random;
         this.pressureInterval = pressureInterval;
@@ -81,6 +81,10 @@ final class AggregationScene implements AutoCloseable {
 
     AggregationScene(Path directory, long memoryBytes) throws IOException {
         this(directory, memoryBytes, new Random(0), 0);
+    }
+
+    private AggregationContext context(ColumnRules rules) {
+        return new AggregationContext(CODECS, rules, task.context(), () -> {}, failedRows::add);
     }
 
     private void press() throws IOException {
@@ -95,6 +99,16 @@ final class AggregationScene implements AutoCloseable {
         List<Pair<Object, Object>> emitted = new ArrayList<>();
         HashAggregation.Output output = new HashAggregation.Output() {
             @Override
+            public int reducers() {
+                return 1;
+            }
+
+            @Override
+            public void writeRaw(Batch pairs) {
+                throw new AssertionError("the rule is off");
+            }
+
+            @Override
             public void write(Batch pairs) throws IOException {
                 for (int row = 0; row < pairs.size(); row++) {
                     write(pairs.keys().value(row), pairs.values().value(row));
@@ -108,22 +122,70 @@ final class AggregationScene implements AutoCloseable {
             }
         };
         try (HashAggregation aggregation = HashAggregation.partial(combiner, context, output, maxBytes)) {
-            feed(aggregation, combiner, rows);
+            feed(aggregation, combiner, rows, context);
         }
         return emitted;
+    }
+
+    /** Returns the batches that the partial step writes for 100 reducers if rows may bypass it. */
+    List<Batch> partialWithBypass(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows) throws Exception {
+        List<Batch> written = new ArrayList<>();
+        HashAggregation.Output output = new HashAggregation.Output() {
+            @Override
+            public int reducers() {
+                return 100;
+            }
+
+            @Override
+            public void writeRaw(Batch pairs) {
+                write(pairs);
+            }
+
+            @Override
+            public void write(Batch pairs) {
+                Batch copy = new Batch(pairs.rowType());
+                copy.recode(pairs);
+                written.add(copy);
+            }
+
+            @Override
+            public void write(Object key, Object state) throws IOException {
+                written.add(
+                        batchesOf(List.of(new Pair<>(key, state)).iterator()).next());
+            }
+        };
+        try (HashAggregation aggregation = HashAggregation.partial(combiner, context, output, memoryBytes / 2)) {
+            feed(aggregation, combiner, rows, context(ColumnRules.DEFAULT));
+        }
+        return written;
+    }
+
+    /** Runs the final step on such batches. */
+    List<Pair<Object, Object>> mergeWithRawInputs(Combiner<Object, Object> combiner, List<Batch> batches)
+            throws Exception {
+        Iterator<Batch> next = batches.iterator();
+        try (HashAggregation aggregation =
+                HashAggregation.spilling(HashAggregation.Step.FINAL_WITH_RAW_INPUTS, combiner, context)) {
+            aggregation.merge(() -> next.hasNext() ? next.next() : null);
+            aggregation.finish();
+            return read(aggregation);
+        }
     }
 
     List<Pair<Object, Object>> single(Combiner<Object, Object> combiner, Iterable<Pair<Object, Object>> rows)
             throws Exception {
         try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context)) {
-            feed(aggregation, combiner, rows);
+            feed(aggregation, combiner, rows, context);
             storedRows = aggregation.storesRows();
             return read(aggregation);
         }
     }
 
     private void feed(
-            HashAggregation aggregation, Combiner<Object, Object> combiner, Iterable<Pair<Object, Object>> rows)
+            HashAggregation aggregation,
+            Combiner<Object, Object> combiner,
+            Iterable<Pair<Object, Object>> rows,
+            AggregationContext context)
             throws Exception {
         AggregationInput input = new AggregationInput(
                 aggregation, row -> ((Pair<?, ?>) row).key(), row -> ((Pair<?, ?>) row).value(), combiner, context);

@@ -13,12 +13,18 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole jobs whose rows are combined by functions of the user's own. */
 final class ObjectCombiningJobTest {
@@ -53,6 +59,44 @@ final class ObjectCombiningJobTest {
                         .count();
                 assertThat(written).isGreaterThan(mapTasks * keys);
             }
+        }
+    }
+
+    /** One key is hot, and the second action reads the shuffle again. */
+    @ParameterizedTest
+    @CsvSource({"false,auto", "true,auto", "true,sort", "true,hash"})
+    void rowsBypassStatesThatHardlyShrinkThem(boolean isEnabled, String writer) {
+        int rows = 200_000;
+        Map<Long, List<Long>> expected =
+                LongStream.range(0, rows).boxed().collect(Collectors.groupingBy(n -> n % 5 == 0 ? -1 : n % 30_011));
+        try (TestCluster cluster = TestCluster.of(
+                new ExecutorSize(1, 2, ByteSize.ofMib(512)),
+                directory,
+                "evenkeel.shuffle.manager",
+                writer,
+                "evenkeel.optimizer.subpartitions",
+                "4",
+                "evenkeel.optimizer.excludedRules",
+                isEnabled ? "" : "BypassCombining")) {
+            KeyedDataset<Long, List<Long>> lists = cluster.session()
+                    .range(0, rows)
+                    .coalesce(2)
+                    .keyBy(n -> n % 5 == 0 ? -1 : n % 30_011)
+                    .<List<Long>>aggregateByKey(
+                            ArrayList::new,
+                            (list, n) -> {
+                                list.add(n);
+                                return list;
+                            },
+                            (first, second) -> Stream.concat(first.stream(), second.stream())
+                                    .toList());
+
+            assertThat(lists.collectAsMap()).isEqualTo(expected);
+            assertThat(lists.collectAsMap()).isEqualTo(expected);
+            long written = cluster.events(EngineEvent.TaskEnded.class)
+                    .mapToLong(event -> event.metrics().shuffleRecordsWritten())
+                    .sum();
+            assertThat(written > 4L * expected.size()).as("%d records", written).isEqualTo(isEnabled);
         }
     }
 

@@ -38,7 +38,9 @@ final class KnownLayouts implements Serializable {
     /** Returns the layouts in an order that does not depend on which map finished first. */
     List<RecordLayout> list() {
         return layouts.stream()
-                .sorted(Comparator.comparing(RecordLayout::keyCodec).thenComparing(RecordLayout::valueCodec))
+                .sorted(Comparator.comparing(RecordLayout::keyCodec)
+                        .thenComparing(RecordLayout::valueCodec)
+                        .thenComparingInt(RecordLayout::section))
                 .toList();
     }
 
@@ -56,7 +58,8 @@ final class KnownLayouts implements Serializable {
 
     /** Returns the 64 bits that stand for a layout in frames. */
     static long fingerprint(RecordLayout layout) {
-        byte[] name = (layout.keyCodec() + '\0' + layout.valueCodec()).getBytes(StandardCharsets.UTF_8);
+        byte[] name = (layout.keyCodec() + '\0' + layout.valueCodec() + '\0' + layout.section())
+                .getBytes(StandardCharsets.UTF_8);
         return StructuralHash.hashBytes(name, 0, name.length);
     }
 

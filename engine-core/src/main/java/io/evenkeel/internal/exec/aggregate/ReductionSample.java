@@ -1,0 +1,86 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.Unspillable;
+import io.evenkeel.internal.vector.Batch;
+import java.util.Arrays;
+
+/**
+ * Measures how much a partial aggregation would shrink the rows that bypass it. It aggregates all rows of one key in {@value
+ * #INTERVAL}, only to compare the encoded sizes. It stops when a table of all keys would have been flushed. Confined to the task's
+ * thread.
+ */
+final class ReductionSample implements AutoCloseable {
+
+    static final int INTERVAL = 64;
+
+    /** Combining pays if the states are this many times smaller than their rows, because a byte of them costs more. */
+    private static final int MIN_REDUCTION = 8;
+
+    /** Creating, encoding and merging even a small state takes as long as shuffling this many rows. */
+    private static final long MIN_ROWS_PER_KEY = 24;
+
+    /** The states are encoded after this many rows, and whenever the rows have doubled. */
+    private static final int FIRST_CHECK_ROWS = 1 << 10;
+
+    private final GroupTable table;
+    private final MemoryLease memory;
+    private final long maxBytes;
+    private final int[] lengths = new int[Batch.MAX_ROWS];
+    private long rows;
+    private long rowBytes;
+    private long nextCheck = FIRST_CHECK_ROWS;
+    private boolean favoursCombining;
+    private boolean isClosed;
+
+    /** @param tableBytes the memory limit of the partial aggregation */
+    ReductionSample(Combiner<Object, Object> combiner, AggregationContext context, long tableBytes) {
+        this.table = GroupTable.withRawInputs(combiner, context);
+        this.memory = context.spills().memory().lease(new Unspillable("sample of an aggregation"));
+        this.maxBytes = tableBytes / INTERVAL;
+    }
+
+    /** Adds pairs of keys and raw inputs. Throws what the combiner throws. */
+    void add(Batch pairs) throws Exception {
+        if (isClosed) {
+            return;
+        }
+        table.merge(pairs, Integer.MAX_VALUE);
+        rows += pairs.size();
+        rowBytes += bytes(pairs);
+        boolean isFull = !memory.growWithin(table.bytes(0), maxBytes);
+        if (isFull || rows >= nextCheck) {
+            nextCheck = 2 * rows;
+            favoursCombining = rows >= MIN_ROWS_PER_KEY * table.size() && MIN_REDUCTION * stateBytes() < rowBytes;
+        }
+        if (isFull) {
+            close();
+        }
+    }
+
+    private long stateBytes() {
+        long bytes = 0;
+        for (int group = 0; group < table.size(); ) {
+            Batch pairs = table.pairs(group);
+            group += pairs.size();
+            bytes += bytes(pairs);
+        }
+        return bytes;
+    }
+
+    private long bytes(Batch pairs) {
+        pairs.lengths(lengths);
+        return Arrays.stream(lengths, 0, pairs.size()).asLongStream().sum();
+    }
+
+    boolean favoursCombining() {
+        return favoursCombining;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        table.clear(false);
+        memory.close();
+    }
+}
