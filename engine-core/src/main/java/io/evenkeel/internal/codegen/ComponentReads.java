@@ -68,6 +68,10 @@ public final class ComponentReads {
         return all;
     }
 
+    public RowForm form() {
+        return form;
+    }
+
     public ColumnRules rules() {
         return rules;
     }

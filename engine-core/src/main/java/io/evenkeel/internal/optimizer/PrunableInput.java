@@ -1,6 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
@@ -102,14 +104,27 @@ record PrunableInput(KeyedInput input, List<PipeNode> steps, ScannedRows records
                 && Purity.isPure(input.value(), beans.formOf(input.rows()));
     }
 
-    /** Returns the function that selects some parts of the values; empty if all columns that they come from are still needed. */
+    /** Returns the function that selects some parts of the values; empty unless that is known to drop a column. */
     Optional<SerializableFunction<Object, Object>> selection(PartsRead ofValues) {
         if (hasWholeRecords()) {
             return records.selection(ofValues);
         }
-        return Objects.equals(columns(ofValues), columns(PartsRead.ALL))
-                ? Optional.empty()
-                : Optional.of(new SelectedParts(ofValues));
+        return dropsColumnsOfValues(ofValues) || !Objects.equals(columns(ofValues), columns(PartsRead.ALL))
+                ? Optional.of(new SelectedParts(ofValues))
+                : Optional.empty();
+    }
+
+    /** Returns whether the values have unread columns, which a key or a filter may still need from the scan. */
+    private boolean dropsColumnsOfValues(PartsRead ofValues) {
+        Optional<RowForm> form = Optional.of(records.reads().form());
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            if (steps.get(i).operator() instanceof MapOperator<?, ?> map) {
+                form = form.flatMap(rows -> ComputedColumns.formOf(map.function(), rows));
+            }
+        }
+        return form.flatMap(rows -> ComputedColumns.formOf(input.value(), rows))
+                .filter(values -> !values.only(ofValues).columns().equals(values.columns()))
+                .isPresent();
     }
 
     /** Returns the columns of the records that are needed for some parts of the values; null for all. */

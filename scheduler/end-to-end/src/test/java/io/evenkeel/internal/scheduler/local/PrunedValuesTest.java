@@ -125,6 +125,26 @@ class PrunedValuesTest {
     }
 
     @Test
+    void aColumnThatOnlyTheKeyOrAFilterReads() throws IOException {
+        try (TestCluster cluster = cluster()) {
+            Dataset<Line> lines = cluster.session().csv(file()).records(Line.class);
+            var byText =
+                    lines.mapToPair(line -> Pair.of(line.text().length(), line)).groupByKey();
+            var filtered = lines.map(line -> new Wrapped(line, line.id() % 7))
+                    .filter(row -> row.line().text().startsWith("0"))
+                    .mapToPair(row -> Pair.of(row.group(), row.line()))
+                    .groupByKey();
+
+            assertThat(shufflesText(cluster, byText, (Line line) -> Math.max(line.number(), line.id())))
+                    .isFalse();
+            assertThat(shufflesText(cluster, filtered, (Line line) -> line.number()))
+                    .isFalse();
+            assertThat(shufflesText(cluster, byText, (Line line) -> Long.parseLong(line.text())))
+                    .isTrue();
+        }
+    }
+
+    @Test
     void aSubclassMayReadOtherFields() throws IOException {
         try (TestCluster cluster = cluster()) {
             var groups = cluster.session().csv(file()).records(Overriding.class).groupBy(Bean::getId);
