@@ -1,5 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.Estimates.Estimate;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
@@ -86,10 +88,21 @@ final class AddRuntimeFilter extends OptionalRule {
     private boolean canSupplyKeys(ReduceNode join, JoinType type, int side) {
         boolean keepsOtherSide = side == 0 ? type.keepsRight() : type.keepsLeft();
         return !keepsOtherSide
+                && !isSelfJoin(join)
                 && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
                 && (estimate(join, side).keyFraction() < 1
                         || (type == JoinType.SEMI && side == 1 && isMuchSmaller(join, side)))
                 && estimate(join, 1 - side).fileBytes().isPresent();
+    }
+
+    /** Returns whether both sides take their keys from the same fields of one dataset, so that a filter would hardly drop a row. */
+    private static boolean isSelfJoin(ReduceNode join) {
+        ExchangeNode left = join.exchanges().get(0);
+        ExchangeNode right = join.exchanges().get(1);
+        return left.input().equals(right.input())
+                && FunctionReads.of(left.key())
+                        .read(PartsRead.ALL)
+                        .equals(FunctionReads.of(right.key()).read(PartsRead.ALL));
     }
 
     private Optional<PlanNode> addFilter(ReduceNode join, JoinType type, int source, List<PlanNode> exchanges) {

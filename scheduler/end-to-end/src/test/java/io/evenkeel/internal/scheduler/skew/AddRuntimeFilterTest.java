@@ -80,6 +80,30 @@ class AddRuntimeFilterTest {
     }
 
     @Test
+    void notInASelfJoinByTheSameField() throws IOException {
+        try (TestCluster cluster = TestCluster.of(
+                2,
+                2,
+                directory,
+                "evenkeel.join.keyFilter.minOtherFiles",
+                "0b",
+                "evenkeel.optimizer.excludedRules",
+                "BroadcastSmallSide")) {
+            Dataset<Sale> some = cluster.session()
+                    .csv(write("sales.csv", SALES).toString())
+                    .records(Sale.class)
+                    .filter(sale -> sale.shop() % 100 == 0);
+
+            assertThat(some.join(some, Sale::shop, Sale::shop, (first, second) -> first)
+                            .explain())
+                    .doesNotContain("runtime filter");
+            assertThat(some.join(some, sale -> (long) sale.shop(), Sale::cents, (first, second) -> first)
+                            .explain())
+                    .contains("runtime filter");
+        }
+    }
+
+    @Test
     void notWhereFilesAreSmall() throws IOException {
         assertThat(shuffled(true)).isEqualTo(SALES + SHOPS / 100);
     }
