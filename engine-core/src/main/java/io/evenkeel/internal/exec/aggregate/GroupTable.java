@@ -126,7 +126,12 @@ public final class GroupTable {
         }
         Optional<SelectionInput> selection =
                 !takesObjects && of instanceof ObjectCombiner<?, ?> own ? selectionOf(own) : Optional.empty();
-        return selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
+        GroupedAccumulator<Object, Object> created =
+                selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
+        if (!takesObjects && created instanceof GroupedExtrema<?, ?> extrema) {
+            extrema.expectColumns(codecs);
+        }
+        return created;
     }
 
     private Optional<SelectionInput> selectionOf(ObjectCombiner<?, ?> own) {

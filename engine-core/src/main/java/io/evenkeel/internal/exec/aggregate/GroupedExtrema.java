@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
@@ -12,10 +14,14 @@ import io.evenkeel.internal.vector.Positions;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Extremum} of each group. The states are words or bytes until a value arrives that cannot be either. */
 final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
+
+    /** With more single values in succession, converting them costs more than it saves. */
+    private static final int MAX_SINGLE_ROWS = 2 * Batch.MAX_ROWS;
 
     /** Null once the states are strings or objects. */
     private @Nullable BestRanks words;
@@ -31,10 +37,21 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     private @Nullable BatchView view;
     private int[] positions = {};
 
+    /** Turns single values into columns; null if they make the states objects. */
+    private @Nullable BatchBuilder singles;
+
+    /** The number of single values since the last columns. */
+    private int singleRows;
+
     GroupedExtrema(Combiner<V, C> combiner, boolean isMax) {
         this.isMax = isMax;
         this.words = new BestRanks(isMax);
         this.objects = new GroupedObjects<>(combiner);
+    }
+
+    /** Lets the states stay words or bytes if a few single values come between columns, as at the end of a window's batch. */
+    void expectColumns(CodecRegistry codecs) {
+        singles = BatchBuilder.ofValues(codecs);
     }
 
     /** Returns the states as objects, which they then remain. */
@@ -49,6 +66,7 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
             }
             words = null;
             strings = null;
+            singles = null;
         }
         return objects;
     }
@@ -56,9 +74,30 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         LateValues late = rows.late(input);
-        return late != null && addColumn(late.copied(), rows.columns(), rows.positions(), groups, rows.size())
-                ? input + 1
-                : objects().addAll(groups, rows, input);
+        singleRows = late == null ? singleRows : 0;
+        boolean isAdded = late == null
+                ? addSingles(groups, rows.size(), row -> rows.value(input, row))
+                : addColumn(late.copied(), rows.columns(), rows.positions(), groups, rows.size());
+        return isAdded ? input + 1 : objects().addAll(groups, rows, input);
+    }
+
+    /** Returns false, having added nothing, if the values must be compared as objects. */
+    private boolean addSingles(int[] groups, int count, IntFunction<@Nullable Object> values) {
+        BatchBuilder builder = singles;
+        singleRows += count;
+        if (builder == null || singleRows > MAX_SINGLE_ROWS) {
+            singles = null;
+            return false;
+        }
+        builder.clear();
+        for (int row = 0; row < count; row++) {
+            Object value = values.apply(row);
+            if (builder.isFull() || (value != null && !ComputedColumns.canHold(value.getClass()))) {
+                return false;
+            }
+            builder.add(value);
+        }
+        return tryMerge(groups, builder.build());
     }
 
     private boolean addColumn(@Nullable RowForm form, Vector[] columns, int[] rows, int[] groups, int count) {
@@ -106,12 +145,16 @@ final class GroupedExtrema<V, C> extends GroupedAccumulator<V, C> {
 
     @Override
     void create(int group, @Nullable V value) throws Exception {
-        objects().create(group, value);
+        if (singles == null || !addSingles(new int[] {~group}, 1, row -> value)) {
+            objects().create(group, value);
+        }
     }
 
     @Override
     void add(int group, @Nullable V value) throws Exception {
-        objects().add(group, value);
+        if (singles == null || !addSingles(new int[] {group}, 1, row -> value)) {
+            objects().add(group, value);
+        }
     }
 
     @Override

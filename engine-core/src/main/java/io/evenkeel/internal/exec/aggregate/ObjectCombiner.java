@@ -88,7 +88,7 @@ public record ObjectCombiner<V, C>(
 
     @Override
     public boolean mayBuildObjects() {
-        return !(create instanceof SameValue);
+        return !(create instanceof SameValue || add instanceof Extremum || add instanceof Selection);
     }
 
     @Override

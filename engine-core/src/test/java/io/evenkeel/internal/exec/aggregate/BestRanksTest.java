@@ -85,6 +85,25 @@ final class BestRanksTest {
     }
 
     @Test
+    void singleValuesBetweenColumnsLeaveTheStatesWords() {
+        Seeds.each("BestRanksTest#singleValuesBetweenColumnsLeaveTheStatesWords", 4, seed -> {
+            Random random = new Random(seed);
+            for (Function<Random, Object> type : TYPES) {
+                Extremum extremum = new Extremum(random.nextBoolean());
+                GroupedExtrema<Object, Object> states = new GroupedExtrema<>(extremum.combiner(), extremum.isMax());
+                states.expectColumns(codecs);
+                Comparison comparison = new Comparison(extremum.combiner(), states, random);
+                for (int batch = 0; batch < 3; batch++) {
+                    comparison.addSingle(type.apply(random));
+                    comparison.addSingle(orNull(random, type.apply(random)));
+                    comparison.addBatch(type.apply(random), () -> orNull(random, type.apply(random)));
+                }
+                assertThat(comparison.hasWords()).as("%s", type.apply(random)).isTrue();
+            }
+        });
+    }
+
+    @Test
     void minAndMaxAreStoredAndMergedAsWords() {
         Seeds.each("BestRanksTest#minAndMaxAreStoredAndMergedAsWords", 4, seed -> {
             Random random = new Random(seed);
@@ -216,6 +235,15 @@ final class BestRanksTest {
             expected.set(0, combiner.add(expected.get(0), example));
             addBatch(example, values);
             assertThat(hasWords()).isFalse();
+        }
+
+        /** Adds a value to a new group, and to any other. */
+        void addSingle(Object value) throws Exception {
+            states.create(expected.size(), value);
+            expected.add(value);
+            int group = random.nextInt(expected.size());
+            states.add(group, value);
+            expected.set(group, combiner.add(expected.get(group), value));
         }
 
         void addBatch(Object example, Supplier<Object> values) throws Exception {
