@@ -53,6 +53,11 @@ final class CookbookTest {
         Visit[visitor=ann, start=2026-05-01T12:00:00Z, end=2026-05-01T12:00:00Z, hits=1], \
         Visit[visitor=bob, start=2026-05-02T09:00:00Z, end=2026-05-02T09:00:00Z, hits=1]]
         stepsTaken = [(ann, 2), (bob, 1)]
+        bestTwo = [(1, [2, 1]), (2, [3])]
+        usage = [Usage[product=cup, orders=1, prices=0], Usage[product=tea, orders=2, prices=2]]
+        ParquetFiles.read(session, "accounts").records(Account.class) = \
+        [Account[id=1, name=Anne, country=CH, credit=10.00], Account[id=3, name=Eve, country=CH, credit=10.00]]
+        ranks.map(r -> r.node() + ":" + Math.round(r.rank() * 1000)) = [1:278, 2:386, 3:478, 4:150]
         """;
 
     @Test
@@ -67,7 +72,7 @@ final class CookbookTest {
                     .formatted(parts[0], order));
             expected.add(parts[1].replace(" in order", ""));
         }
-        assertThat(expected).hasSize(32).hasSize(blocks.size() - 1);
+        assertThat(expected).hasSize(36).hasSize(blocks.size() - 1);
         PageProgram program =
                 new PageProgram(blocks.stream().map(PageProgram::text).collect(Collectors.joining()));
         assertThat(program.run(directory, "", "", prints + "session.close();").lines())
