@@ -3,6 +3,8 @@ package io.evenkeel.internal.vector;
 import static io.evenkeel.internal.vector.Words.HIGH_BITS;
 import static io.evenkeel.internal.vector.Words.ONES;
 
+import java.util.Arrays;
+
 /** Finds and counts bytes of a value, eight bytes at a step. Stateless. */
 public final class ByteSearch {
 
@@ -23,6 +25,47 @@ public final class ByteSearch {
         for (; at < end; at++) {
             if (bytes[at] == value) {
                 return at;
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * Returns the index of the first occurrence of one or more bytes within {@code [from, end)}, or -1. It compares them only where
+     * their first, middle and last byte match.
+     */
+    public static int find(byte[] wanted, byte[] bytes, int from, int end) {
+        int last = wanted.length - 1;
+        int middle = last / 2;
+        long firsts = Byte.toUnsignedLong(wanted[0]) * ONES;
+        long middles = Byte.toUnsignedLong(wanted[middle]) * ONES;
+        long lasts = Byte.toUnsignedLong(wanted[last]) * ONES;
+        int at = from;
+        for (; at <= end - last - Long.BYTES; at += Long.BYTES) {
+            long differences = (Words.get(bytes, at) ^ firsts)
+                    | (Words.get(bytes, at + middle) ^ middles)
+                    | (Words.get(bytes, at + last) ^ lasts);
+            if (((differences - ONES) & ~differences & HIGH_BITS) != 0) {
+                int found = findAmong(Words.zeros(differences), wanted, bytes, at);
+                if (found >= 0) {
+                    return found;
+                }
+            }
+        }
+        for (; at < end - last; at++) {
+            if (Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    /** Tries the positions from {@code at} on whose byte has a bit in {@code candidates}. */
+    private static int findAmong(long candidates, byte[] wanted, byte[] bytes, int at) {
+        for (long left = candidates; left != 0; left &= left - 1) {
+            int start = at + (Long.numberOfTrailingZeros(left) >>> 3);
+            if (Arrays.equals(bytes, start, start + wanted.length, wanted, 0, wanted.length)) {
+                return start;
             }
         }
         return -1;

@@ -67,18 +67,19 @@ public final class StringMatcher {
         }
     }
 
-    /** Searches all entries at once, as one string of a character per byte, for which the JVM has a vectorised search. */
+    /** Searches the bytes of all entries at once. */
     private void search(Dictionary values, int from, int to) {
-        int base = values.start(from);
-        String all = new String(values.array(), base, values.start(to) - base, StandardCharsets.ISO_8859_1);
-        String wanted = new String(constant, StandardCharsets.ISO_8859_1);
+        byte[] all = values.array();
+        int end = values.start(to);
         Arrays.fill(results, from, to, (byte) 0);
         int id = from;
-        for (int at = all.indexOf(wanted); at >= 0; at = all.indexOf(wanted, values.start(id + 1) - base)) {
-            while (values.start(id + 1) <= base + at) {
+        for (int at = ByteSearch.find(constant, all, values.start(from), end);
+                at >= 0;
+                at = ByteSearch.find(constant, all, values.start(id + 1), end)) {
+            while (values.start(id + 1) <= at) {
                 id++;
             }
-            results[id] = (byte) (base + at + constant.length <= values.start(id + 1) ? 1 : 0);
+            results[id] = (byte) (at + constant.length <= values.start(id + 1) ? 1 : 0);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.vector;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.testing.Seeds;
@@ -26,6 +27,23 @@ class ByteSearchTest {
                 assertThat(ByteSearch.findAfter(skipped, (byte) ' ', bytes, from, end))
                         .isEqualTo(skipped < expected.length ? expected[skipped] : -1);
             }
+        });
+    }
+
+    @Test
+    void aSequenceIsFoundAsInAString() {
+        Seeds.each("ByteSearchTest", 500, seed -> {
+            Random random = new Random(seed);
+            byte[] alphabet = {0, 1, (byte) 0x80};
+            byte[] bytes = new byte[random.nextInt(60)];
+            byte[] wanted = new byte[1 + random.nextInt(5)];
+            IntStream.range(0, bytes.length).forEach(i -> bytes[i] = alphabet[random.nextInt(3)]);
+            IntStream.range(0, wanted.length).forEach(i -> wanted[i] = alphabet[random.nextInt(3)]);
+            int from = random.nextInt(bytes.length + 1);
+            int end = random.nextInt(from, bytes.length + 1);
+
+            assertThat(ByteSearch.find(wanted, bytes, from, end))
+                    .isEqualTo(new String(bytes, 0, end, ISO_8859_1).indexOf(new String(wanted, ISO_8859_1), from));
         });
     }
 
