@@ -2,6 +2,7 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.RawTag;
 import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.memory.MemoryLease;
@@ -230,10 +231,11 @@ final class ReadAheadSource implements ReadAhead.Source {
             TaskMeter meter = new TaskMeter();
             try (BatchSource source = decoder.apply(slice.chunks())) {
                 for (Batch reused = source.next(); reused != null; reused = source.next()) {
-                    Batch pairs = new Batch(pairType);
+                    boolean isRaw = RawTag.marks(reused.rowType());
+                    Batch pairs = new Batch(isRaw ? reused.rowType() : pairType);
                     pairs.append(reused);
                     RowSizes objectSizes = new RowSizes(sizes);
-                    @Nullable Object[] created = wantsObjects ? create(pairs.values(), objectSizes) : null;
+                    @Nullable Object[] created = wantsObjects && !isRaw ? create(pairs.values(), objectSizes) : null;
                     long bytes = pairs.bytes() + objectSizes.bytes();
                     for (int column = 0; column < pairs.columns(); column++) {
                         bytes += pairs.column(column).dictionary().bytes();

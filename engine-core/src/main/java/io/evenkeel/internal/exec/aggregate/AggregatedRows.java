@@ -35,15 +35,13 @@ public final class AggregatedRows implements Records<Object> {
     public static Records<Object> merge(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
         AggregationContext context = AggregationContext.of(inputs.context(), inputs.rules(), inputs.spills());
         HashAggregation.Step step =
-                hasRawInputs(inputs) ? HashAggregation.Step.FINAL_WITH_RAW_INPUTS : HashAggregation.Step.FINAL;
+                inputs.hasRawInputs(0) ? HashAggregation.Step.FINAL_WITH_RAW_INPUTS : HashAggregation.Step.FINAL;
         HashAggregation aggregation = HashAggregation.spilling(step, combiner, context);
         try {
             List<ReduceInputs> ranges = inputs.byKeyRange();
             if (ranges.size() > 1
                     && (combiner.selectsValue() || ranges.stream().noneMatch(AggregatedRows::mayHaveLargeState))) {
                 aggregation.mergeByRange(ranges);
-            } else if (step == HashAggregation.Step.FINAL_WITH_RAW_INPUTS) {
-                aggregation.mergeByRange(List.of(inputs));
             } else {
                 mergeWhole(inputs, aggregation);
             }
@@ -55,15 +53,10 @@ public final class AggregatedRows implements Records<Object> {
         }
     }
 
-    private static boolean hasRawInputs(ReduceInputs inputs) {
-        return inputs.valueTypes(0).stream().anyMatch(RawInputs::isRaw);
-    }
-
     /** One state cannot be spilled, so a large one must get its memory before the next operator does. */
     private static boolean mayHaveLargeState(ReduceInputs range) {
         return StateSizes.OBJECT_FACTOR * range.bytes(0) > range.heldBytes() / 4
-                && (hasRawInputs(range)
-                        || hasVariableWidth(range.pairType(0).parts().get(1)));
+                && hasVariableWidth(range.pairType(0).parts().get(1));
     }
 
     private static boolean hasVariableWidth(RowType type) {
@@ -85,6 +78,7 @@ public final class AggregatedRows implements Records<Object> {
         long bytes = inputs.bytes(0);
         return bytes >= HashAggregation.MIN_PARTITIONED_BYTES / StateSizes.OBJECT_FACTOR
                 && bytes <= inputs.heldBytes() / 4
+                && !inputs.hasRawInputs(0)
                 && KeyKind.of(inputs.keyType()) != KeyKind.OBJECT
                 && hasEncodedObjects(inputs.pairType(0).parts().get(1));
     }

@@ -94,7 +94,7 @@ final class CombiningBypass implements AutoCloseable {
             }
         }
         countRows(pairs.size());
-        output.writeRaw(hot == 0 ? pairs : coldOf(pairs, pairs.size() - hot));
+        output.write(hot == 0 ? pairs : coldOf(pairs, pairs.size() - hot));
         if (hot > 0) {
             raw.decode(pairs.picked(hotRows, hot), aggregation::add);
         }

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.exchange.RawTag;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.KeyKind;
@@ -384,7 +385,7 @@ public final class GroupTable {
 
     private void mergeStates(Batch pairs, @Nullable Object @Nullable [] objects) throws Exception {
         Batch partial = pairs.values();
-        if (raw != null && RawInputs.isRaw(partial.rowType())) {
+        if (raw != null && RawTag.marks(pairs.rowType())) {
             raw.decode(pairs, (rowKeys, inputs) -> addToGroups(inputs));
             return;
         } else if (objects == null || columns.mergesColumns(states, partial.rowType())) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.exchange.RawTag;
 import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.memory.MemoryConsumer;
@@ -53,9 +54,6 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
         void write(@Nullable Object key, @Nullable Object state) throws Exception;
 
-        /** Takes keys with {@link RawInputs}. */
-        void writeRaw(Batch pairs) throws Exception;
-
         /** Returns the number of partitions among which the keys are divided. */
         int reducers();
     }
@@ -78,6 +76,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     private static final int ROWS_PER_CHECK = 1 << 10;
 
     private static final int NEW_GROUPS_PER_CHECK = 16;
+
+    /** The size of raw inputs says nothing about that of their states, so memory is checked within their batches. */
+    private static final int RAW_ROWS_PER_CHECK = 1 << 8;
 
     /** From this estimated size on, the objects of the states are expected to outlive the young generation. */
     static final long MIN_PARTITIONED_BYTES = 1 << 22;
@@ -265,18 +266,34 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             if (expected > 0 && table.bytes(pairs.size()) > maxForecastBytes) {
                 table.expect(0);
             }
-            if (maxGroups > 0) {
-                makeRoom(pairs.size(), table.maxGrowth(pairs));
-            }
-            Batch deferred = table.merge(
-                    pairs, input instanceof ReadAhead.Source ahead ? ahead.valueObjects() : null, maxGroups);
-            isColumnar &= table.mergesInColumns(pairs.values().rowType());
-            if (deferred != null) {
-                spilled.add(deferred);
-            } else {
+            boolean isMerged = RawTag.marks(pairs.rowType())
+                    ? mergeRaw(pairs)
+                    : merge(pairs, input instanceof ReadAhead.Source ahead ? ahead.valueObjects() : null);
+            if (isMerged) {
                 input.recycle();
             }
         }
+    }
+
+    /** Returns false if some of the pairs were spilled instead. */
+    private boolean merge(Batch pairs, @Nullable Object @Nullable [] states) throws Exception {
+        if (maxGroups > 0) {
+            makeRoom(pairs.size(), table.maxGrowth(pairs));
+        }
+        Batch deferred = table.merge(pairs, states, maxGroups);
+        isColumnar &= table.mergesInColumns(pairs.values().rowType());
+        if (deferred != null) {
+            spilled.add(deferred);
+        }
+        return deferred == null;
+    }
+
+    private boolean mergeRaw(Batch pairs) throws Exception {
+        boolean isMerged = true;
+        for (int from = 0; from < pairs.size(); from += RAW_ROWS_PER_CHECK) {
+            isMerged &= merge(pairs.slice(from, Math.min(pairs.size(), from + RAW_ROWS_PER_CHECK)), null);
+        }
+        return isMerged;
     }
 
     /**
@@ -314,8 +331,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
-        table.widen(range.keyType());
-        try (BatchSource pairs = step == Step.FINAL_WITH_RAW_INPUTS ? range.batchesAsWritten(0) : range.batches(0)) {
+        try (BatchSource pairs = range.batches(0)) {
             merge(pairs, () -> range.estimatedRows(0), range.heldBytes() / 2);
         }
     }

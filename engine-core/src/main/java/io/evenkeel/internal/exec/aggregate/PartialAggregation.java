@@ -47,11 +47,6 @@ public final class PartialAggregation extends AggregationInput implements RowOut
         }
 
         @Override
-        public void writeRaw(Batch pairs) throws Exception {
-            writer.writeApart(pairs);
-        }
-
-        @Override
         public void write(@Nullable Object key, @Nullable Object state) throws Exception {
             writer.write(key, state);
         }

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.exchange.RawTag;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.vector.Batch;
 import java.util.List;
@@ -12,14 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@linkplain CombinerInputs inputs} of a combiner that are shuffled in place of its states, if a map task has
- * {@linkplain CombiningBypass bypassed} it. They are pairs of a tag and the tuple of {@link InputColumns}. No state can have
- * that type, because the tag is private. Confined to the task's thread.
+ * {@linkplain CombiningBypass bypassed} it. They are pairs of a {@link RawTag} and the tuple of {@link InputColumns}.
+ * Confined to the task's thread.
  */
 final class RawInputs {
-
-    private enum Tag {
-        RAW
-    }
 
     private final AggregationContext context;
     private final InputColumns columns;
@@ -33,15 +30,8 @@ final class RawInputs {
         this.columns = new InputColumns(inputs, codecs);
         this.decoded = new RowValues(
                 new RowWork(List.of(), SameValue.function(), SameValue.function(), inputs), Batch.MAX_ROWS);
-        this.tags = new Batch(RowType.of(codecs.forValue(Tag.RAW)));
-        tags.column(0).fill(Tag.RAW.ordinal());
-    }
-
-    /** Returns whether the values of a shuffle with this type are raw inputs, and not states. */
-    static boolean isRaw(RowType values) {
-        return values.kind() == RowType.Kind.PARTS
-                && values.parts().size() == 2
-                && values.parts().get(0).type() == Tag.class;
+        this.tags = new Batch(RowType.of(codecs.forValue(RawTag.RAW)));
+        tags.column(0).fill(0);
     }
 
     /** Returns the values to shuffle for some rows, valid until the next call; null unless their inputs are immutable. */

@@ -20,8 +20,11 @@ final class ReductionSample implements AutoCloseable {
     /** Creating, encoding and merging even a small state takes as long as shuffling this many rows. */
     private static final long MIN_ROWS_PER_KEY = 24;
 
-    /** The states are encoded after this many rows, and whenever the rows have doubled. */
-    private static final int FIRST_CHECK_ROWS = 1 << 10;
+    /** Or this many bytes of wide rows. */
+    private static final long MIN_BYTES_PER_KEY = 1 << 10;
+
+    /** The states are encoded after this many bytes of rows, and whenever those have doubled. */
+    private static final int FIRST_CHECK_BYTES = 1 << 14;
 
     private final GroupTable table;
     private final MemoryLease memory;
@@ -29,7 +32,7 @@ final class ReductionSample implements AutoCloseable {
     private final int[] lengths = new int[Batch.MAX_ROWS];
     private long rows;
     private long rowBytes;
-    private long nextCheck = FIRST_CHECK_ROWS;
+    private long nextCheck = FIRST_CHECK_BYTES;
     private boolean favoursCombining;
     private boolean isClosed;
 
@@ -49,9 +52,11 @@ final class ReductionSample implements AutoCloseable {
         rows += pairs.size();
         rowBytes += bytes(pairs);
         boolean isFull = !memory.growWithin(table.bytes(0), maxBytes);
-        if (isFull || rows >= nextCheck) {
-            nextCheck = 2 * rows;
-            favoursCombining = rows >= MIN_ROWS_PER_KEY * table.size() && MIN_REDUCTION * stateBytes() < rowBytes;
+        if (isFull || rowBytes >= nextCheck) {
+            nextCheck = 2 * rowBytes;
+            boolean areKeysLarge =
+                    rows >= MIN_ROWS_PER_KEY * table.size() || rowBytes >= MIN_BYTES_PER_KEY * table.size();
+            favoursCombining = areKeysLarge && MIN_REDUCTION * stateBytes() < rowBytes;
         }
         if (isFull) {
             close();

@@ -58,7 +58,7 @@ public final class ExchangeWriter implements Closeable {
     private boolean wasDenied;
     private @Nullable RecordLayout announced;
 
-    /** The current section, which is odd for the rows of {@link #writeApart}. */
+    /** The current section, which is odd for rows with a {@link RawTag}. */
     private int section;
 
     // per row of the current batch
@@ -116,24 +116,15 @@ public final class ExchangeWriter implements Closeable {
 
     /** Writes pairs of any row type. The batch is not retained. */
     public void write(Batch pairs) throws Exception {
-        write(pairs, false);
-    }
-
-    /** Works like {@link #write(Batch)} for pairs that alternate with those of the other methods, and differ in their type. */
-    public void writeApart(Batch pairs) throws Exception {
-        write(pairs, true);
-    }
-
-    private void write(Batch pairs, boolean isApart) throws Exception {
         drainBuilder();
         if (pairs.size() > 0) {
-            enterSection(isApart);
+            enterSection(RawTag.marks(pairs.rowType()));
             partitionAndBuffer(pairs);
         }
     }
 
-    private void enterSection(boolean isApart) throws IOException {
-        if (isApart != (section % 2 == 1)) {
+    private void enterSection(boolean isRaw) throws IOException {
+        if (isRaw != (section % 2 == 1)) {
             if (buffer != null) {
                 buffer.flush();
             }
@@ -176,7 +167,7 @@ public final class ExchangeWriter implements Closeable {
         if (builder.size() > 0 || buffer != null) {
             flush();
         }
-        enterSection(layout.section() % 2 == 1);
+        enterSection(RawTag.marks(layout));
         announce(layout);
         shuffle.write(reducer, bytes, 0, bytes.length, rows);
     }

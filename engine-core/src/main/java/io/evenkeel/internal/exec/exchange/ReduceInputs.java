@@ -312,15 +312,14 @@ public final class ReduceInputs {
     public RowType pairType(int input) {
         return RowType.pair(
                 keyType(),
-                RowType.of(
-                        codecs().covering(inputs.get(input).layouts().stream().map(RecordLayout::valueCodec))));
+                RowType.of(codecs().covering(inputs.get(input).layouts().stream()
+                        .filter(layout -> !RawTag.marks(layout))
+                        .map(RecordLayout::valueCodec))));
     }
 
-    /** Returns the types with which the values of an input were written. */
-    public List<RowType> valueTypes(int input) {
-        return inputs.get(input).layouts().stream()
-                .map(layout -> RowType.of(codecs().fromDescriptor(layout.valueCodec())))
-                .toList();
+    /** Returns whether some batches of an input have values with a {@link RawTag}, which keep their own type. */
+    public boolean hasRawInputs(int input) {
+        return inputs.get(input).layouts().stream().anyMatch(RawTag::marks);
     }
 
     /** Opens an input as batches of {@link #pairType}. The caller closes it. */

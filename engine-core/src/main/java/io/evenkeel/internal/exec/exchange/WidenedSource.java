@@ -9,11 +9,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts batches of pairs to one row type that accepts them all. Confined to the task's thread. */
+/**
+ * Converts batches of pairs to one row type that accepts them all, or only their keys if they have a {@link RawTag}. Confined to the
+ * task's thread.
+ */
 public final class WidenedSource implements BatchSource {
 
     private final BatchSource input;
-    private final Batch widened;
+    private final Batch ofPairs;
+    private Batch widened;
 
     private @Nullable RowType lastType;
 
@@ -23,7 +27,8 @@ public final class WidenedSource implements BatchSource {
     /** Takes over the input. */
     public WidenedSource(BatchSource input, RowType pairs) {
         this.input = input;
-        this.widened = new Batch(pairs);
+        this.ofPairs = new Batch(pairs);
+        this.widened = ofPairs;
     }
 
     @Override
@@ -35,6 +40,10 @@ public final class WidenedSource implements BatchSource {
         }
         if (pairs.rowType() != lastType) {
             lastType = pairs.rowType();
+            widened = RawTag.marks(lastType)
+                    ? new Batch(RowType.pair(
+                            ofPairs.keys().rowType(), pairs.values().rowType()))
+                    : ofPairs;
             widening = isSame(pairs.rowType(), widened.rowType()) ? null : byParts(pairs.rowType(), widened.rowType());
         }
         if (widening == null) {

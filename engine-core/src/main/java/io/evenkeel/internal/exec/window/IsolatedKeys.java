@@ -57,7 +57,9 @@ public final class IsolatedKeys {
                 if (count == pairs.size()) {
                     return pairs;
                 } else if (count > 0) {
-                    picked = picked == null ? new Batch(pairs.rowType()) : picked;
+                    picked = picked == null || !picked.rowType().equals(pairs.rowType())
+                            ? new Batch(pairs.rowType())
+                            : picked;
                     picked.pick(pairs, rows, 0, count);
                     return picked;
                 }

@@ -104,11 +104,6 @@ final class AggregationScene implements AutoCloseable {
             }
 
             @Override
-            public void writeRaw(Batch pairs) {
-                throw new AssertionError("the rule is off");
-            }
-
-            @Override
             public void write(Batch pairs) throws IOException {
                 for (int row = 0; row < pairs.size(); row++) {
                     write(pairs.keys().value(row), pairs.values().value(row));
@@ -134,11 +129,6 @@ final class AggregationScene implements AutoCloseable {
             @Override
             public int reducers() {
                 return 100;
-            }
-
-            @Override
-            public void writeRaw(Batch pairs) {
-                write(pairs);
             }
 
             @Override

@@ -7,6 +7,7 @@ import static io.evenkeel.internal.exec.aggregate.AggregationScene.expected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.exec.exchange.RawTag;
 import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
@@ -64,7 +65,7 @@ final class CombiningBypassTest {
 
     private static List<Object> rawKeys(List<Batch> batches) {
         return batches.stream()
-                .filter(pairs -> RawInputs.isRaw(pairs.values().rowType()))
+                .filter(pairs -> RawTag.marks(pairs.rowType()))
                 .flatMap(pairs -> IntStream.range(0, pairs.size()).mapToObj(pairs.keys()::value))
                 .toList();
     }
@@ -155,6 +156,25 @@ final class CombiningBypassTest {
 
             assertThat(rawKeys(shuffled).size()).isBetween(1, rows.size() / 2);
             assertThat(byKey(scene.mergeWithRawInputs(largest, shuffled))).isEqualTo(expected(largest, rows));
+        }
+    }
+
+    @Test
+    void combiningResumesAtOnceForWideValuesWithSmallStates() throws Exception {
+        Combiner<Object, Object> lengths = Combiners.untyped(new ObjectCombiner<String, List<Integer>>(
+                value -> new ArrayList<>(List.of(value.length())),
+                (list, value) -> {
+                    list.add(value.length());
+                    return list;
+                },
+                (first, second) ->
+                        Stream.concat(first.stream(), second.stream()).toList()));
+        List<Pair<Object, Object>> rows = rows(50_000, KEYS, row -> "x".repeat(row < 20_000 ? 1 : 1_500));
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            List<Batch> shuffled = scene.partialWithBypass(lengths, rows);
+
+            assertThat(rawKeys(shuffled).size()).isBetween(1, 3_000);
+            assertThat(byKey(scene.mergeWithRawInputs(lengths, shuffled))).isEqualTo(expected(lengths, rows));
         }
     }
 

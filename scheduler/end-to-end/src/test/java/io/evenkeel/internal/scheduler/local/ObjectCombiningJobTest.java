@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
@@ -97,6 +98,32 @@ final class ObjectCombiningJobTest {
                     .mapToLong(event -> event.metrics().shuffleRecordsWritten())
                     .sum();
             assertThat(written > 4L * expected.size()).as("%d records", written).isEqualTo(isEnabled);
+        }
+    }
+
+    /** The reducer of the dominant key is split by the adaptive rules, whose tasks get both states and values. */
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,false"})
+    void bypassedRowsPassThroughTheSkewRules(boolean isAdaptive, boolean hasTwoStages) {
+        int rows = 400_000;
+        Map<Long, Long> expected = LongStream.range(0, rows)
+                .boxed()
+                .collect(Collectors.groupingBy(n -> n % 5 > 0 ? -1 : n % 50_021, Collectors.counting()));
+        try (TestCluster cluster = TestCluster.of(
+                new ExecutorSize(1, 2, ByteSize.ofMib(512)),
+                directory,
+                "evenkeel.adaptive.enabled",
+                "" + isAdaptive,
+                "evenkeel.adaptive.twoStage.enabled",
+                "" + hasTwoStages)) {
+            KeyedDataset<Long, Long> sizes = cluster.session()
+                    .range(0, rows)
+                    .coalesce(2)
+                    .keyBy(n -> n % 5 > 0 ? -1 : n % 50_021)
+                    .aggregate(Aggregators.<Long>distinct().mapped(all -> (long) all.size()));
+
+            assertThat(sizes.collectAsMap()).isEqualTo(expected);
+            assertThat(sizes.explain().contains("hot states")).isEqualTo(hasTwoStages);
         }
     }
 
