@@ -106,7 +106,9 @@ public final class ConfinedCode {
         }
         Class<?> type = value.getClass();
         Optional<SerializedLambda> lambda = SerializedLambdas.of(value);
-        if (lambda.isPresent()) {
+        if (IdentityComparisons.areIn(value)) {
+            return false; // it could tell a copy of a value from the original
+        } else if (lambda.isPresent()) {
             return holdsLambda(lambda.get(), type, depth);
         } else if (ConstantClasses.isHolder(type)) {
             return value instanceof Map<?, ?> map

@@ -132,8 +132,9 @@ final class ConfinedCodeTest {
                 value -> Math.random(),
                 value -> new Random().nextInt(),
                 value -> {
-                    Collections.shuffle(new ArrayList<>(STEPS));
-                    return value;
+                    List<String> steps = new ArrayList<>(STEPS);
+                    Collections.shuffle(steps);
+                    return steps;
                 },
                 value -> {
                     System.out.println(value);
@@ -155,6 +156,17 @@ final class ConfinedCodeTest {
     @MethodSource("sharing")
     void sharedStateAndTheEnvironmentAreNot(SerializableFunction<String, Object> function) {
         assertThat(isProven(function, "a")).isFalse();
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // is what the proof must notice
+    void aSentinelWouldLoseItsIdentity() {
+        String missing = "NA";
+        SerializableFunction<String, Object> byIdentity = value -> value == missing;
+        SerializableFunction<Step, Object> byConstant = step -> step == Step.BUY;
+
+        assertThat(isProven(byIdentity, "a")).isFalse();
+        assertThat(isProven(byConstant, Step.VIEW)).isTrue();
     }
 
     @Test

@@ -16,11 +16,14 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.spark.TaskContext;
@@ -85,6 +88,27 @@ class SparkRunnerTest {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         return memory.getHeapMemoryUsage().getUsed();
+    }
+
+    /** States and values alternate in the map output, since one key is hot. */
+    @Test
+    void valuesThatBypassCombiningKeepTheirOrder() {
+        Map<Long, List<Long>> expected =
+                LongStream.range(0, 200_000).boxed().collect(Collectors.groupingBy(n -> n % 4 == 0 ? -1 : n % 30_011));
+
+        assertThat(session.range(0, 200_000)
+                        .coalesce(2)
+                        .keyBy(n -> n % 4 == 0 ? -1 : n % 30_011)
+                        .<List<Long>>aggregateByKey(
+                                ArrayList::new,
+                                (list, n) -> {
+                                    list.add(n);
+                                    return list;
+                                },
+                                (first, second) -> Stream.concat(first.stream(), second.stream())
+                                        .toList())
+                        .collectAsMap())
+                .isEqualTo(expected);
     }
 
     @Test
