@@ -57,7 +57,7 @@ final class CookbookTest {
         usage = [Usage[product=cup, orders=1, prices=0], Usage[product=tea, orders=2, prices=2]]
         ParquetFiles.read(session, "accounts").records(Account.class) = \
         [Account[id=1, name=Anne, country=CH, credit=10.00], Account[id=3, name=Eve, country=CH, credit=10.00]]
-        ranks.map(r -> r.node() + ":" + Math.round(r.rank() * 1000)) = [1:278, 2:386, 3:478, 4:150]
+        ranks.map(r -> r.node() + ":" + Math.round(r.rank() * 10_000)) = [1:2775, 2:3859, 3:4780, 4:1500]
         """;
 
     @Test
