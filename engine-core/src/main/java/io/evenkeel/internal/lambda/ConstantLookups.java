@@ -9,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Traces lookups in a constant {@code Map.of}, {@code Set.of} or {@code List.of}, or in a table that is only read.
- * Confined
- * to one thread.
+ * Confined to one thread.
  */
 final class ConstantLookups {
-    /** Each task checks the classes of all values, and could not memoise many more. */
-    private static final int MAX_VALUES = 1 << 18;
-
-    /** Each component of a record has a memo of its own, which a short task would not get to use. */
-    private static final int MAX_RECORDS = 1 << 12;
-
     private final Set<Value> readOnly = new HashSet<>();
     private final ExecutionPath path;
     private final ExpressionBuilder expressions;
@@ -81,7 +75,7 @@ final class ConstantLookups {
         Object table = ((Value.Captured) arguments.get(0)).object();
         if (Modifier.isStatic(method.getModifiers())
                 || !ClassFiles.isJdk(method.getDeclaringClass())
-                || LookupTable.keysOf(table).size() > MAX_VALUES) {
+                || (table instanceof List<?> list && list.size() > LargeTable.MAX_MEMOIZED_VALUES)) {
             return null;
         } else if (lacksNull(table) && path.shapeOf(arguments.get(1)) != null && path.isNull(arguments.get(1))) {
             return switch (method.getName()) {
@@ -111,7 +105,8 @@ final class ConstantLookups {
     /** An expression is never null, so a missing key takes another path unless there is a constant for it. */
     private @Nullable Value valueOf(Map<?, ?> map, List<Value> arguments) {
         Value otherwise = arguments.size() > 2 ? arguments.get(2) : Value.Special.NULL;
-        if (otherwise instanceof Value.Captured constant && JdkCalls.isImmutable(constant.type())) {
+        boolean isLarge = LargeTable.is(map);
+        if (!isLarge && otherwise instanceof Value.Captured constant && JdkCalls.isImmutable(constant.type())) {
             return oneOf(
                     Stream.concat(map.values().stream(), Stream.of(constant.object()))
                             .toList(),
@@ -122,8 +117,10 @@ final class ConstantLookups {
         if (isPresent == null) {
             return null;
         }
+        Collection<?> values =
+                isLarge ? Collections.singleton(map.values().iterator().next()) : map.values();
         return path.holds(isPresent, sign -> sign != 0)
-                ? oneOf(map.values(), ExpressionBuilder.method(Map.class, "get", Object.class), arguments.subList(0, 2))
+                ? oneOf(values, ExpressionBuilder.method(Map.class, "get", Object.class), arguments.subList(0, 2))
                 : otherwise;
     }
 
@@ -135,7 +132,7 @@ final class ConstantLookups {
                 .toList();
         return types.size() == 1
                         && (JdkCalls.isImmutable(types.get(0))
-                                || (types.get(0).isRecord() && values.size() <= MAX_RECORDS))
+                                || (types.get(0).isRecord() && values.size() <= LargeTable.MAX_MEMOIZED_RECORDS))
                 ? expressions.expression(ExpressionBuilder.nameOf(method), method, arguments, types.get(0))
                 : null;
     }

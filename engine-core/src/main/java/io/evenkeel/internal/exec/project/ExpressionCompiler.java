@@ -31,6 +31,9 @@ final class ExpressionCompiler {
     final FunctionResources resources;
     final RowForm rows;
 
+    /** The lookups in large tables that this program runs. */
+    final Map<Expression, TableLookup> lookups = new HashMap<>();
+
     private final Map<Value, RowForm> compiled = new HashMap<>();
     private final Set<Expression> memoized = new HashSet<>();
 
@@ -101,6 +104,7 @@ final class ExpressionCompiler {
             compiled.putAll(FoldKernel.compile(this, result.fold()));
             form = compiled.get(expression);
         }
+        form = form != null ? form : TableLookup.compile(this, expression);
         form = form != null ? form : SplitPairs.compile(this, expression);
         form = form != null ? form : NumberKernels.compile(this, expression);
         form = form != null ? form : new DecimalKernels(this).compile(expression);

@@ -1,14 +1,11 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
-import io.evenkeel.internal.memory.ObjectSizes;
-import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
@@ -20,7 +17,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates nested JDK calls that have no kernel, such as {@code YearMonth.from(day).toString()}, by reflection and once
@@ -40,25 +36,12 @@ final class MemoizedCall {
 
     private final List<RowForm> inputs = new ArrayList<>();
     private final Operand call;
-    private final Class<?> type;
-    private final @Nullable LogicalType logical;
-
-    /** The types of the vectors of the results, and their writers. */
-    private final List<Class<?>> stored;
-
-    private final List<VectorWriter> writers;
-    private Vector[] results = {};
+    private final CallResults results;
 
     private MemoizedCall(ExpressionCompiler compiler, Expression expression, int entries) {
         long maxBytes = MAX_STRING_BYTES + (long) BYTES_PER_ENTRY * MemoizedColumns.affordable(entries);
         this.call = invocation(compiler, expression, form -> addInput(compiler.program, form, maxBytes));
-        this.type = Primitives.unbox(expression.type());
-        this.logical = LogicalType.of(type).orElse(null);
-        NotVectorizableException.unless(logical != null || type.isPrimitive() || type == String.class);
-        this.stored = logical == null ? List.of(type) : logical.words();
-        this.writers = stored.stream()
-                .map(column -> new VectorWriter(column, VectorWriter.Usage.FLAT, new ObjectSizes()))
-                .toList();
+        this.results = new CallResults(expression.type(), VectorWriter.Usage.FLAT);
     }
 
     static RowForm compile(ExpressionCompiler compiler, Expression expression) {
@@ -100,21 +83,16 @@ final class MemoizedCall {
     }
 
     private RowForm addSteps(ExpressionCompiler compiler, int expectedInputs) {
-        MemoizedColumns memo = MemoizedColumns.ofValues(inputs, stored, this::compute);
+        MemoizedColumns memo = MemoizedColumns.ofValues(inputs, results.types(), this::compute);
         memo.expectValues(expectedInputs);
         int[] allRows = compiler.resources.allRows;
-        int first = compiler.program.add((registers, count) -> {
+        return results.addStep(compiler, (registers, count) -> {
             Vector[] found = memo.compute(registers, count, allRows, count);
             if (found == null) {
                 throw new NotVectorizableException();
             }
-            results = found;
-            return found[0];
+            return found;
         });
-        return logical == null
-                ? new Column(first, type)
-                : compiler.logical(
-                        type, first, compiler.program.add((registers, count) -> results[results.length - 1]));
     }
 
     /**
@@ -152,7 +130,11 @@ final class MemoizedCall {
         } else if (value instanceof Expression nested && compiler.kernel(nested).isEmpty()) {
             return invocation(compiler, nested, inputs);
         }
-        RowForm form = inputs.apply(compiler.compile(value));
+        return operand(inputs.apply(compiler.compile(value)));
+    }
+
+    /** Returns the objects of a value in registers. */
+    static Operand operand(RowForm form) {
         if (form instanceof Logical words) {
             return (registers, row) -> words.type()
                     .make(
@@ -168,26 +150,10 @@ final class MemoizedCall {
     }
 
     private Vector[] compute(Vector[] registers, int rows, int[] positions, int count) {
-        writers.forEach(writer -> writer.nextBatch(rows));
+        results.nextBatch(rows);
         for (int i = 0; i < count; i++) {
-            store(call.get(registers, positions[i]), positions[i]);
+            results.store(call.get(registers, positions[i]), positions[i]);
         }
-        return writers.stream().map(VectorWriter::vector).toArray(Vector[]::new);
-    }
-
-    private void store(Object result, int row) {
-        VectorWriter first = writers.get(0);
-        if (logical != null) {
-            NotVectorizableException.unless(logical.fits(result));
-            first.setWord(row, logical.first(result));
-            if (writers.size() > 1) {
-                writers.get(1).setWord(row, logical.second(result));
-            }
-        } else if (type.isPrimitive()) {
-            first.setWord(row, PrimitiveKind.of(type).word(result));
-        } else {
-            first.set(row, result);
-            NotVectorizableException.unless(first.dictionary().isUtf8());
-        }
+        return results.vectors();
     }
 }

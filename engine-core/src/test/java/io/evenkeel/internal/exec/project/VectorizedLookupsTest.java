@@ -10,7 +10,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Lookups in constant collections are memoised within a vectorised function. */
@@ -70,6 +73,56 @@ final class VectorizedLookupsTest {
                 .isTrue();
         assertThat(TestColumns.isVectorized(SALES, sale -> sale.country().repeat(2)))
                 .isTrue();
+    }
+
+    private record Product(
+            String name, long cents, @Nullable BigDecimal tax) {}
+
+    private record Other(String name) {}
+
+    /** Returns a table of the even keys. */
+    private static <V> Map<Integer, V> table(int size, IntFunction<V> value) {
+        return IntStream.range(0, size).boxed().collect(Collectors.toUnmodifiableMap(n -> 2 * n, value::apply));
+    }
+
+    /** Functions cannot capture this many values, so they read them from constants. */
+    private static final class Large {
+        static final Map<Integer, String> NAMES = Map.copyOf(table(270_000, n -> "name " + n % 700));
+        static final Set<Integer> KEYS = Set.copyOf(NAMES.keySet());
+        static final Map<Integer, Product> PRODUCTS =
+                Map.copyOf(table(5_000, n -> new Product("é" + n, n, n == 900 ? null : BigDecimal.valueOf(n, 1))));
+        static final Map<Integer, Record> MIXED =
+                Map.copyOf(table(5_000, n -> n == 900 ? new Other("other") : new Product("p", n, null)));
+    }
+
+    private static int id(Sale sale) {
+        return sale.price().movePointRight(2).intValueExact();
+    }
+
+    @Test
+    void largeTablesAreLookedUpForEachRow() throws Exception {
+        List<SerializableFunction<Sale, ?>> functions = List.of(
+                sale -> Large.NAMES.getOrDefault(id(sale), "none") + ".",
+                sale -> Large.NAMES.get(id(sale)) == null ? sale.country() : Large.NAMES.get(id(sale)) + "!",
+                sale -> Large.NAMES.containsKey(sale.kind()) ? "int" : Large.KEYS.contains(id(sale)) ? "set" : "no",
+                sale -> {
+                    Product product = Large.PRODUCTS.get(id(sale));
+                    return product == null ? "none" : product.name() + product.cents();
+                },
+                sale -> Large.PRODUCTS.get(2 * sale.kind()).tax().add(sale.price()));
+        for (var function : functions) {
+            assertThat(isVectorized(function))
+                    .as("function %d", functions.indexOf(function))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aNullOrAnotherClassInALargeTableIsLeftToTheFunction() throws Exception {
+        assertThat(isVectorized(sale -> Large.PRODUCTS.get(id(sale) / 2 * 2).tax() == null ? "null" : "tax"))
+                .isFalse();
+        assertThat(isVectorized(sale -> Large.MIXED.get(id(sale)) instanceof Product ? "product" : "other"))
+                .isFalse();
     }
 
     @Test
