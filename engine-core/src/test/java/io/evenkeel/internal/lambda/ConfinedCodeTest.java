@@ -40,7 +40,7 @@ final class ConfinedCodeTest {
     private static final Comparator<String> BY_LENGTH =
             Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder());
     private static final AtomicLong CALLS = new AtomicLong();
-    private static final Comparator<String> COUNTING = (first, second) -> (int) CALLS.incrementAndGet();
+    private static final Comparator<String> COUNTING = Comparator.comparingLong(text -> CALLS.addAndGet(text.length()));
     private static final List<String> SEEN = new ArrayList<>();
     private static final List<int[]> COUNTERS = List.of(new int[1]);
 
@@ -89,6 +89,7 @@ final class ConfinedCodeTest {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // is what the proof must notice
     private record Holder(int[] counter) {}
 
     static Stream<SerializableFunction<String, Object>> confined() {

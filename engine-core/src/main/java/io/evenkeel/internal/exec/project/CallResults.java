@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallResults {
 
+    /** The limit of a dictionary that batches share, whose memory is not reserved. */
+    private static final long MAX_SHARED_BYTES = 1 << 20;
+
     private final Class<?> type;
     private final @Nullable LogicalType logical;
     private final List<Class<?>> stored;
@@ -37,7 +40,12 @@ final class CallResults {
     }
 
     void nextBatch(int rows) {
-        writers.forEach(writer -> writer.nextBatch(rows));
+        for (VectorWriter writer : writers) {
+            if (writer.bytes() > MAX_SHARED_BYTES) {
+                writer.forget();
+            }
+            writer.nextBatch(rows);
+        }
     }
 
     void store(Object result, int row) {

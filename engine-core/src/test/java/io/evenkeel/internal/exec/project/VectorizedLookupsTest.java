@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,19 @@ final class VectorizedLookupsTest {
             assertThat(isVectorized(function))
                     .as("function %d", functions.indexOf(function))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void repeatedResultsDoNotAccumulateACopyOfTheTable() {
+        CallResults results = new CallResults(String.class, VectorWriter.Usage.SCAN);
+        for (int batch = 0; batch < 20; batch++) {
+            results.nextBatch(2_000);
+            for (int row = 0; row < 2_000; row++) {
+                results.store(batch + "x".repeat(1_000) + row / 4, row);
+            }
+            assertThat(results.vectors()[0].value(1_999)).isEqualTo(batch + "x".repeat(1_000) + 499);
+            assertThat(results.vectors()[0].dictionary().size()).isLessThan(2_000);
         }
     }
 
