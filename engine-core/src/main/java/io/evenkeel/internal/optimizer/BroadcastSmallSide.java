@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
 import io.evenkeel.internal.optimizer.rule.RuleName;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
@@ -138,9 +139,12 @@ final class BroadcastSmallSide extends OptionalRule {
                 shuffleJoin, shuffleJoin.inputs(), new Limits(limits.isCounted(), true, true, List.of(side)), request);
     }
 
-    /** Returns whether an exchange is in the stage of a scan. In a later one, the size of the files says little about its rows. */
+    /**
+     * Returns whether an exchange is in the stage of a scan, which may be cached. In a later one, the size of the files says little about its rows.
+     */
     private static boolean shufflesScan(PlanNode exchange) {
-        return InPlaceReductions.belowPipes(exchange.inputs().get(0)) instanceof SourceNode;
+        PlanNode rows = InPlaceReductions.belowPipes(exchange.inputs().get(0));
+        return rows instanceof CacheNode ? shufflesScan(rows) : rows instanceof SourceNode;
     }
 
     private boolean isPure(PlanNode join) {

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,6 +113,37 @@ class BroadcastAggregationsTest {
                             .reduceByKey(Long::sum)
                             .collectAsMap())
                     .isEqualTo(totals);
+            assertThat(shuffledSales(cluster)).isEqualTo(!fits);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCachedScanIsNotShuffledToJoinItsOwnAggregate(boolean fits) throws IOException {
+        try (TestCluster cluster = cluster(fits ? "1m" : "16b")) {
+            Dataset<Sale> sales =
+                    sales(cluster).filter(sale -> sale.cents() >= 0).cache();
+            KeyedDataset<Integer, Long> sums =
+                    sales.keyBy(Sale::shop).mapValues(Sale::cents).reduceByKey(Long::sum);
+            Map<Integer, Long> totals = totals();
+            List<Pair<Sale, Long>> expected = SALES.stream()
+                    .map(sale -> Pair.of(sale, totals.getOrDefault(sale.shop(), 0L)))
+                    .toList();
+
+            assertThat(sales.keyBy(Sale::shop).join(sums).values().collect().stream()
+                            .sorted(Comparator.comparing(pair -> pair.key().id()))
+                            .toList())
+                    .isEqualTo(expected);
+            assertThat(shuffledSales(cluster)).isEqualTo(!fits);
+            assertThat(
+                            sales
+                                    .join(sums, Sale::shop, Pair::key, (sale, sum) -> Pair.of(sale, sum.value()))
+                                    .collect()
+                                    .stream()
+                                    .sorted(Comparator.comparing(
+                                            pair -> pair.key().id()))
+                                    .toList())
+                    .isEqualTo(expected);
             assertThat(shuffledSales(cluster)).isEqualTo(!fits);
         }
     }
