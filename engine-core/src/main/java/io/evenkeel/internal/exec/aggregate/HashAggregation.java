@@ -322,12 +322,14 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     /**
-     * Merges the first of some {@linkplain ReduceInputs#byKeyRange ranges of keys}, and each other one when the result
-     * of the previous one has been read.
+     * Merges some {@linkplain ReduceInputs#byKeyRange ranges of keys} at once, or else the first of the later ones. Each
+     * other one is merged when the result of the previous one has been read.
      */
-    void mergeByRange(List<ReduceInputs> all) throws Exception {
-        ranges.addAll(all);
-        mergeRange(ranges.remove());
+    void mergeByRange(List<ReduceInputs> now, List<ReduceInputs> later) throws Exception {
+        ranges.addAll(later);
+        for (ReduceInputs range : now.isEmpty() ? List.of(ranges.remove()) : now) {
+            mergeRange(range);
+        }
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
