@@ -176,6 +176,11 @@ public final class GroupTable {
         return columns.isColumnar(states);
     }
 
+    /** Returns whether the states refer to objects of any size. */
+    boolean holdsObjects() {
+        return states.holdsObjects();
+    }
+
     /** Returns whether the states are values that are copied column by column. */
     boolean storesRows() {
         return states.storesRows();

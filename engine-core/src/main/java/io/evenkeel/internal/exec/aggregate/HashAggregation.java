@@ -88,6 +88,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** With this many groups, states that are objects no longer fit the CPU cache. */
     private static final int MANY_OBJECTS = 1 << 14;
 
+    /** States such as a median's numbers become objects only when they are encoded, so their table pays up to this size. */
+    private static final int MANY_UNBOXED_STATES = 1 << 17;
+
     private final Step step;
     private final Combiner<Object, Object> combiner;
     private final GroupTable table;
@@ -182,7 +185,10 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /** Returns whether this is the partial step, and its states are many or large objects that are encoded one by one. */
     boolean hasManyObjects() {
-        return step == Step.PARTIAL && (gainsFromPartitions || table.size() >= MANY_OBJECTS) && !table.isColumnar();
+        int many = table.holdsObjects() ? MANY_OBJECTS : MANY_UNBOXED_STATES;
+        return step == Step.PARTIAL
+                && (gainsFromPartitions || table.size() >= many || controller.limitsTable())
+                && !table.isColumnar();
     }
 
     /** Returns the output of the partial step. */

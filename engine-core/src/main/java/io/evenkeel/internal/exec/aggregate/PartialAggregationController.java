@@ -110,6 +110,11 @@ final class PartialAggregationController {
         return nextCheck > FIRST_CHECK_ROWS && maxGroups == Integer.MAX_VALUE && !passesThrough;
     }
 
+    /** Returns whether there are too many keys for the table to hold them all. */
+    boolean limitsTable() {
+        return maxGroups != Integer.MAX_VALUE;
+    }
+
     /** Forgets the rows so far, after a flush that says nothing about the reduction. */
     void restart() {
         tailStart = Long.MAX_VALUE;

@@ -124,6 +124,7 @@ final class CombiningBypassTest {
     void builtInAggregatesTakeRawInputsBetweenStates() throws Exception {
         Combiner<Object, Object> several = Combiners.untyped(new PartsCombiner<>(List.of(
                 new PartsCombiner.Part(value -> value, Combiners.untyped(Combiners.counting())),
+                new PartsCombiner.Part(value -> value, COLLECTING),
                 new PartsCombiner.Part(
                         value -> value, Combiners.untyped(new TopCombiner<String>(2, String::compareTo))),
                 new PartsCombiner.Part(
@@ -146,9 +147,29 @@ final class CombiningBypassTest {
         return states;
     }
 
+    @ParameterizedTest
+    @CsvSource({"50000,false", "300000,true"})
+    void unboxedStatesAreBypassedOnlyIfThereAreFarMore(int keys, boolean isBypassed) throws Exception {
+        Combiner<Object, Object> top = Combiners.untyped(new TopCombiner<Integer>(2, Integer::compare));
+        List<Pair<Object, Object>> rows = rows(250_000, keys, row -> row);
+        try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
+            scene.feedsBatches = true;
+            List<Batch> shuffled = scene.partialWithBypass(top, rows);
+
+            assertThat(!rawKeys(shuffled).isEmpty()).isEqualTo(isBypassed);
+            assertThat(byKey(scene.mergeWithRawInputs(top, shuffled))).isEqualTo(expected(top, rows));
+        }
+    }
+
     @Test
     void combiningResumesIfTheStatesShrink() throws Exception {
-        Combiner<Object, Object> largest = Combiners.untyped(new TopCombiner<Integer>(1, Integer::compare));
+        Combiner<Object, Object> largest = Combiners.untyped(new ObjectCombiner<Integer, List<Integer>>(
+                value -> new ArrayList<>(List.of(value)),
+                (list, value) -> {
+                    list.set(0, Math.max(list.get(0), value));
+                    return list;
+                },
+                (first, second) -> first.get(0) < second.get(0) ? second : first));
         List<Pair<Object, Object>> rows = rows(1_400_000, 17_000, row -> row);
         try (AggregationScene scene = new AggregationScene(temp, PLENTY)) {
             scene.feedsBatches = true;
