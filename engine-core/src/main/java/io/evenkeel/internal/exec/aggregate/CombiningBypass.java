@@ -38,7 +38,7 @@ final class CombiningBypass implements AutoCloseable {
 
     private final Combiner<Object, Object> combiner;
     private final HashAggregation aggregation;
-    private final HashAggregation.Output output;
+    private final PartialOutput output;
     private final AggregationContext context;
     private final RawInputs raw;
     private final ReductionSample sample;

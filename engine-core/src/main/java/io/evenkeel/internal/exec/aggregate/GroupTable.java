@@ -315,7 +315,7 @@ public final class GroupTable {
     }
 
     /** Writes each row with the state that it would have as the only row of its key. The table does not change. */
-    void passThrough(Batch rowKeys, RowValues values, HashAggregation.Output output) throws Exception {
+    void passThrough(Batch rowKeys, RowValues values, PartialOutput output) throws Exception {
         Batch copied = singletons(values);
         if (copied != null) {
             output.write(Batch.pairs(rowKeys, copied));
@@ -390,8 +390,9 @@ public final class GroupTable {
 
     private void mergeStates(Batch pairs, @Nullable Object @Nullable [] objects) throws Exception {
         Batch partial = pairs.values();
-        if (raw != null && RawTag.marks(pairs.rowType())) {
-            raw.decode(pairs, (rowKeys, inputs) -> addToGroups(inputs));
+        if (RawTag.marks(pairs.rowType())) {
+            Objects.requireNonNull(raw, "raw inputs in a table of states")
+                    .decode(pairs, (rowKeys, inputs) -> addToGroups(inputs));
             return;
         } else if (objects == null || columns.mergesColumns(states, partial.rowType())) {
             columns.merge(states, groups, partial);

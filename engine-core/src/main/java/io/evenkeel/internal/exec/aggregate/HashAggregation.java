@@ -48,16 +48,6 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         SINGLE
     }
 
-    /** Receives the keys and states of the partial step, and copies them before it returns. */
-    interface Output {
-        void write(Batch pairs) throws Exception;
-
-        void write(@Nullable Object key, @Nullable Object state) throws Exception;
-
-        /** Returns the number of partitions among which the keys are divided. */
-        int reducers();
-    }
-
     /** The size limit of a table, which keeps its arrays within the maximum array length. */
     private static final long MAX_TABLE_BYTES = 1L << 30;
 
@@ -85,18 +75,12 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     private static final int MIN_PARTITIONED_GROUPS = 1 << 8;
 
-    /** With this many groups, states that are objects no longer fit the CPU cache. */
-    private static final int MANY_OBJECTS = 1 << 14;
-
-    /** States such as a median's numbers become objects only when they are encoded, so their table pays up to this size. */
-    private static final int MANY_UNBOXED_STATES = 1 << 17;
-
     private final Step step;
     private final Combiner<Object, Object> combiner;
     private final GroupTable table;
 
     /** Null except in the partial step. */
-    private final @Nullable Output output;
+    private final @Nullable PartialOutput output;
 
     private final SpilledStates spilled;
     private final PartialAggregationController controller = new PartialAggregationController();
@@ -125,7 +109,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             Step step,
             Combiner<Object, Object> combiner,
             AggregationContext context,
-            @Nullable Output output,
+            @Nullable PartialOutput output,
             long maxBytes) {
         this.step = step;
         this.combiner = combiner;
@@ -148,7 +132,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /** Creates the partial step, which uses at most {@code maxBytes} and writes pairs of keys and states to an output. */
     static HashAggregation partial(
-            Combiner<Object, Object> combiner, AggregationContext context, Output output, long maxBytes) {
+            Combiner<Object, Object> combiner, AggregationContext context, PartialOutput output, long maxBytes) {
         return new HashAggregation(Step.PARTIAL, combiner, context, output, maxBytes);
     }
 
@@ -185,14 +169,13 @@ final class HashAggregation implements MemoryConsumer, Closeable {
 
     /** Returns whether this is the partial step, and its states are many or large objects that are encoded one by one. */
     boolean hasManyObjects() {
-        int many = table.holdsObjects() ? MANY_OBJECTS : MANY_UNBOXED_STATES;
         return step == Step.PARTIAL
-                && (gainsFromPartitions || table.size() >= many || controller.limitsTable())
+                && (gainsFromPartitions || controller.hasManyGroups(table.size(), table.holdsObjects()))
                 && !table.isColumnar();
     }
 
     /** Returns the output of the partial step. */
-    Output output() {
+    PartialOutput output() {
         return Objects.requireNonNull(output);
     }
 

@@ -39,7 +39,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
         checkWith(checksum);
     }
 
-    private record ToExchange(ExchangeWriter writer, int reducers) implements HashAggregation.Output {
+    private record ToExchange(ExchangeWriter writer, int reducers) implements PartialOutput {
 
         @Override
         public void write(Batch pairs) throws Exception {

@@ -26,6 +26,12 @@ final class PartialAggregationController {
 
     private static final int MIN_GROUP_LIMIT = 1 << 13;
 
+    /** With this many groups, states that are objects no longer fit the CPU cache. */
+    private static final int MANY_OBJECTS = 1 << 14;
+
+    /** States such as a median's numbers become objects only when they are encoded, so their table pays up to this size. */
+    private static final int MANY_UNBOXED_STATES = 1 << 17;
+
     /** The rows and the flushed groups since the last decision at a flush. */
     private long rows;
 
@@ -110,9 +116,9 @@ final class PartialAggregationController {
         return nextCheck > FIRST_CHECK_ROWS && maxGroups == Integer.MAX_VALUE && !passesThrough;
     }
 
-    /** Returns whether there are too many keys for the table to hold them all. */
-    boolean limitsTable() {
-        return maxGroups != Integer.MAX_VALUE;
+    /** Returns whether a table whose states are encoded one by one has too many groups to pay. */
+    boolean hasManyGroups(int groups, boolean holdsObjects) {
+        return groups >= (holdsObjects ? MANY_OBJECTS : MANY_UNBOXED_STATES) || maxGroups != Integer.MAX_VALUE;
     }
 
     /** Forgets the rows so far, after a flush that says nothing about the reduction. */

@@ -97,7 +97,7 @@ final class AggregationScene implements AutoCloseable {
     List<Pair<Object, Object>> partial(
             Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows, long maxBytes) throws Exception {
         List<Pair<Object, Object>> emitted = new ArrayList<>();
-        HashAggregation.Output output = new HashAggregation.Output() {
+        PartialOutput output = new PartialOutput() {
             @Override
             public int reducers() {
                 return 1;
@@ -125,7 +125,7 @@ final class AggregationScene implements AutoCloseable {
     /** Returns the batches that the partial step writes for 100 reducers if rows may bypass it. */
     List<Batch> partialWithBypass(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows) throws Exception {
         List<Batch> written = new ArrayList<>();
-        HashAggregation.Output output = new HashAggregation.Output() {
+        PartialOutput output = new PartialOutput() {
             @Override
             public int reducers() {
                 return 100;
