@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Repartitioning cannot separate keys that have the same hash. If a spilled table holds only such keys, the next pass merges
  * half as many keys and defers the rows of all others, like a block nested loop.
  *
- * <p>Confined to the task's thread.
+ * <p>The class is long because all steps share the table and the accounting of its memory. Confined to the task's thread.
  */
 final class HashAggregation implements MemoryConsumer, Closeable {
 
@@ -183,7 +183,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return maxBytes;
     }
 
-    /** Returns a buffer for such rows, or null if there is no memory for it. */
+    /** Returns a buffer for {@link DeferredRows}, or null if there is no memory for it. */
     @Nullable
     BufferedPartitions reservePartitions(RowType type) throws IOException {
         return BufferedPartitions.reserve(type, taskMemory, maxBytes / 2);
