@@ -15,9 +15,7 @@ import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a final or single aggregation: a pair of key and state for each key. Confined to the task's thread. */
@@ -41,12 +39,9 @@ public final class AggregatedRows implements Records<Object> {
         HashAggregation aggregation = HashAggregation.spilling(step, combiner, context);
         try {
             List<ReduceInputs> ranges = inputs.byKeyRange();
-            Map<Boolean, List<ReduceInputs>> byLargeStates = ranges.stream()
-                    .collect(Collectors.partitioningBy(
-                            range -> ranges.size() == 1 || (!combiner.selectsValue() && mayHaveLargeState(range))));
-            List<ReduceInputs> small = byLargeStates.getOrDefault(false, List.of());
-            if (!small.isEmpty()) {
-                aggregation.mergeByRange(byLargeStates.getOrDefault(true, List.of()), small);
+            if (ranges.size() > 1
+                    && (combiner.selectsValue() || ranges.stream().noneMatch(AggregatedRows::mayHaveLargeState))) {
+                aggregation.mergeByRange(ranges);
             } else {
                 mergeWhole(inputs, aggregation);
             }

@@ -311,14 +311,12 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     }
 
     /**
-     * Merges some {@linkplain ReduceInputs#byKeyRange ranges of keys} at once, or else the first of the later ones. Each
-     * other one is merged when the result of the previous one has been read.
+     * Merges the first of some {@linkplain ReduceInputs#byKeyRange ranges of keys}, and each other one when the result
+     * of the previous one has been read.
      */
-    void mergeByRange(List<ReduceInputs> now, List<ReduceInputs> later) throws Exception {
-        ranges.addAll(later);
-        for (ReduceInputs range : now.isEmpty() ? List.of(ranges.remove()) : now) {
-            mergeRange(range);
-        }
+    void mergeByRange(List<ReduceInputs> all) throws Exception {
+        ranges.addAll(all);
+        mergeRange(ranges.remove());
     }
 
     private void mergeRange(ReduceInputs range) throws Exception {
