@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the matching of constant regular expressions on a traced {@link ExecutionPath} into expressions. A {@link
- * Matcher} may match once, and then return its groups. Any other use of it ends the path. Methods return null for a
+ * Matcher} may match once, and then return its groups or replace all matches. Any other use of it ends the path. Methods return null for a
  * call that they do not understand. Confined to one thread.
  */
 final class RegexCalls {
@@ -52,6 +52,8 @@ final class RegexCalls {
             case "Matcher.find/0" -> match(first, MatchMode.ANYWHERE);
             case "Matcher.group/0" -> group(first, WHOLE_MATCH);
             case "Matcher.group/1" -> group(first, last);
+            case "Matcher.replaceAll/1" -> replace(Expression.REPLACE_ALL, first, last);
+            case "Matcher.replaceFirst/1" -> replace(Expression.REPLACE_FIRST, first, last);
             default -> null;
         };
     }
@@ -104,6 +106,14 @@ final class RegexCalls {
         return isPresent != null && path.holds(isPresent, sign -> sign == 0)
                 ? Value.Special.NULL
                 : operation(Expression.GROUP, String.class, state, group);
+    }
+
+    /** Both methods reset the matcher, so an earlier match does not matter. */
+    private @Nullable Value replace(String name, Value matcher, Value replacement) {
+        State state = matchers.remove(matcher);
+        return state == null || replacement.type() != String.class
+                ? null
+                : expressions.operator(name, String.class, state.string(), new Captured(state.pattern()), replacement);
     }
 
     private @Nullable Value operation(String name, Class<?> type, State state, Value group) {

@@ -409,6 +409,12 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** Takes the same operands, and is 1 if there is a match with that group, and otherwise 0. */
         public static final String HAS_GROUP = "hasGroup";
 
+        /** The result of {@code Matcher.replaceAll}. It takes the string, a constant pattern and the replacement. */
+        public static final String REPLACE_ALL = "replaceAll";
+
+        /** That of {@code Matcher.replaceFirst}, with the same operands. */
+        public static final String REPLACE_FIRST = "replaceFirst";
+
         /** A component of a record in a table. It takes the record and the index. */
         public static final String COMPONENT = "component";
 

@@ -11,40 +11,51 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code replace}, {@code replaceAll} and {@code replaceFirst} of {@link String} with constant arguments. Confined
+ * Runs {@code replace}, {@code replaceAll} and {@code replaceFirst} of {@link String} and {@link Matcher} with constant arguments. Confined
  * to the task's thread.
  */
 final class Replacement implements ColumnFunction {
     private static final Set<String> SIGNATURES = Set.of(
             "String.replace(String,String,String)",
             "String.replaceAll(String,String,String)",
-            "String.replaceFirst(String,String,String)");
+            "String.replaceFirst(String,String,String)",
+            Expression.REPLACE_ALL + "(String,Pattern,String)",
+            Expression.REPLACE_FIRST + "(String,Pattern,String)");
 
     /** A string of ASCII that has no group reference or escape. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{ASCII}&&[^$\\\\]]*");
 
     private final int strings;
-    private final AsciiRegex ascii;
-    private final Matcher matcher;
-    private final String replacement;
+
+    /** Null if the pattern or the replacement needs the JDK's matcher. */
+    private final @Nullable AsciiRegex ascii;
+
+    private final UnaryOperator<String> inJdk;
     private final byte[] encoded;
     private final boolean replacesAll;
     private final ByteWriter changed = new ByteWriter(0);
     private final Vector result = new Vector();
 
-    private Replacement(int strings, AsciiRegex ascii, Pattern pattern, String replacement, boolean replacesAll) {
+    private Replacement(int strings, String operation, Object target, String replacement) {
+        boolean isLiteral = operation.equals("String.replace");
+        Pattern pattern = target instanceof Pattern given ? given : pattern((String) target, isLiteral);
+        Matcher matcher = pattern.matcher("");
         this.strings = strings;
-        this.ascii = ascii;
-        this.matcher = pattern.matcher("");
-        this.replacement = replacement;
+        this.ascii = PLAIN.matcher(replacement).matches()
+                ? AsciiRegex.of(pattern, MatchMode.ANYWHERE).orElse(null)
+                : null;
         this.encoded = replacement.getBytes(StandardCharsets.US_ASCII);
-        this.replacesAll = replacesAll;
+        this.replacesAll = !operation.endsWith(Expression.REPLACE_FIRST);
+        this.inJdk = isLiteral
+                ? string -> string.replace((String) target, replacement)
+                : string -> replace(matcher.reset(string), replacement);
     }
 
     /** Returns null if it is no such call. */
@@ -54,19 +65,10 @@ final class Replacement implements ColumnFunction {
                 || !operands.stream().skip(1).allMatch(ExpressionCompiler::isLiteral)) {
             return null;
         }
-        Pattern pattern = pattern(
-                (String) ExpressionCompiler.literal(operands.get(1)),
-                call.name().equals("String.replace"));
-        String replacement = (String) ExpressionCompiler.literal(operands.get(2));
-        boolean replacesAll = !call.name().equals("String.replaceFirst");
-        return AsciiRegex.of(pattern, MatchMode.ANYWHERE)
-                .filter(ascii -> PLAIN.matcher(replacement).matches())
-                .map(ascii -> MemoizedStep.compile(
-                        compiler,
-                        call,
-                        String.class,
-                        new Replacement(compiler.word(operands.get(0)), ascii, pattern, replacement, replacesAll)))
-                .orElse(null);
+        Replacement kernel = new Replacement(
+                compiler.word(operands.get(0)), call.name(), ExpressionCompiler.literal(operands.get(1)), (String)
+                        ExpressionCompiler.literal(operands.get(2)));
+        return MemoizedStep.compile(compiler, call, String.class, kernel);
     }
 
     private static Pattern pattern(String target, boolean isLiteral) {
@@ -87,21 +89,24 @@ final class Replacement implements ColumnFunction {
         long[] into = result.open(rows);
         for (int i = 0; i < count; i++) {
             int id = (int) ids[positions[i]];
-            into[positions[i]] = AsciiRegex.takes(values, id)
-                    ? replace(values.array(), values.start(id), values.start(id + 1), made)
-                    : made.add(replace((String) Objects.requireNonNull(values.decode(id))));
+            into[positions[i]] = ascii != null && AsciiRegex.takes(values, id)
+                    ? replace(ascii, values.array(), values.start(id), values.start(id + 1), made)
+                    : made.add(inJdk.apply((String) Objects.requireNonNull(values.decode(id))));
             NotVectorizableException.unless(made.start(made.size()) <= StringCall.MAX_BYTES);
         }
         result.use(made);
         return new Vector[] {result};
     }
 
-    private String replace(String string) {
-        matcher.reset(string);
-        return replacesAll ? matcher.replaceAll(replacement) : matcher.replaceFirst(replacement);
+    private String replace(Matcher matcher, String replacement) {
+        try {
+            return replacesAll ? matcher.replaceAll(replacement) : matcher.replaceFirst(replacement);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new NotVectorizableException(); // the replacement names no group of the pattern
+        }
     }
 
-    private int replace(byte[] bytes, int start, int end, Dictionary into) {
+    private int replace(AsciiRegex ascii, byte[] bytes, int start, int end, Dictionary into) {
         changed.reset();
         int copied = start;
         for (int from = start; from <= (replacesAll ? end : start) && ascii.match(bytes, start, end, from); ) {

@@ -74,6 +74,28 @@ final class VectorizedStringsTest {
     }
 
     @Test
+    void anyConstantPatternReplacesWithAnyConstantString() throws Exception {
+        Pattern ids = Pattern.compile("/\\d+");
+        Pattern anyCase = Pattern.compile("ab", Pattern.CASE_INSENSITIVE);
+        Pattern literal = Pattern.compile(".", Pattern.LITERAL);
+        assertVectorizedUnlessFailing(
+                List.of("/a/12/b/3", "", "Ab.AB.ab", "é/7😀", "/1\n", "$1", "x"),
+                List.of(
+                        text -> ids.matcher(text).replaceAll("/:id"),
+                        text -> ids.matcher(text).replaceFirst(""),
+                        text -> ids.matcher(text).replaceAll("<$0>"),
+                        text -> ids.matcher(text).replaceAll("$1"),
+                        text -> anyCase.matcher(text).replaceAll("_"),
+                        text -> literal.matcher(text).replaceAll("\\$"),
+                        text -> text.replaceAll("(?<=/)(\\d)", "$1$1"),
+                        text -> text.replace("\ud83d", "$1\\"),
+                        text -> {
+                            Matcher match = ids.matcher(text);
+                            return match.find() ? match.group() + match.replaceAll("#") : "none";
+                        }));
+    }
+
+    @Test
     void aKernelGivesUpIfItKeepsCallingItsMethodButNotAtOneLongString() throws Exception {
         List<String> strings = IntStream.range(0, 4_000)
                 .mapToObj(row -> " ".repeat(row == 5 ? 9_000 : 1) + row)
