@@ -41,7 +41,7 @@ final class BroadcastSmallSide extends OptionalRule {
     private final NodeCopies broadcasts;
     private final ComputedSides computed;
     private final InPlaceReductions inPlace;
-    private final AggregateSizes aggregates;
+    private final ResultSizes results;
     private final CacheRegistry caches;
 
     BroadcastSmallSide(
@@ -60,7 +60,7 @@ final class BroadcastSmallSide extends OptionalRule {
         this.broadcasts = new NodeCopies(context, joins);
         this.computed = new ComputedSides(context, joins, caches);
         this.inPlace = new InPlaceReductions(context, joins);
-        this.aggregates = new AggregateSizes(context);
+        this.results = new ResultSizes(context);
         this.caches = caches;
     }
 
@@ -130,7 +130,7 @@ final class BroadcastSmallSide extends OptionalRule {
         int side = 1 - InPlaceReductions.shuffledSide(join);
         OptionalLong probeBytes = estimates.of(inputs.get(1 - side)).fileBytes();
         if (probeBytes.isEmpty()
-                || !shufflesScan(inputs.get(1 - side).inputs().get(0))
+                || !hasKnownSize(inputs.get(1 - side).inputs().get(0))
                 || !favors(join, side, 0, probeBytes.getAsLong())) {
             return Optional.empty();
         }
@@ -145,6 +145,11 @@ final class BroadcastSmallSide extends OptionalRule {
     private static boolean shufflesScan(PlanNode exchange) {
         PlanNode rows = InPlaceReductions.belowPipes(exchange.inputs().get(0));
         return rows instanceof CacheNode ? shufflesScan(rows) : rows instanceof SourceNode;
+    }
+
+    /** Returns whether the size of an exchange follows from that of its files, or can be measured in a cache. */
+    private static boolean hasKnownSize(PlanNode exchange) {
+        return shufflesScan(exchange) || ResultSizes.isCached(exchange.inputs().get(0));
     }
 
     private boolean isPure(PlanNode join) {
@@ -200,7 +205,9 @@ final class BroadcastSmallSide extends OptionalRule {
             for (long[] sizes : estimated) {
                 for (int side : sides) {
                     long[] bytes = sizes.clone();
-                    bytes[side] = samples ? sampledBytes(join, exchanges, side, sizes[side]) : sizes[side];
+                    if (samples) {
+                        sample(join, exchanges, side, bytes);
+                    }
                     if (favors(join, side, bytes[side], bytes[1 - side])) {
                         return broadcast(join, exchanges, side, bytes, limits, request);
                     }
@@ -221,14 +228,21 @@ final class BroadcastSmallSide extends OptionalRule {
                 .toArray();
     }
 
-    private long sampledBytes(ReduceNode join, List<PlanNode> exchanges, int side, long bytes) {
-        PlanNode rows = exchanges.get(side).inputs().get(0);
-        if (shufflesScan(exchanges.get(1 - side)) && AggregateSizes.isAggregate(rows) && isPure(join)) {
+    /** Replaces the size of a build side by a measured one, and that of the probe side if it is a cached result. */
+    private void sample(ReduceNode join, List<PlanNode> exchanges, int side, long[] bytes) {
+        ExchangeNode build = (ExchangeNode) exchanges.get(side);
+        ExchangeNode probe = (ExchangeNode) exchanges.get(1 - side);
+        if (hasKnownSize(probe) && ResultSizes.isAggregate(build.input()) && isPure(join)) {
             boolean hasValues = !(join.operator() instanceof ReduceOperator.Join plain)
                     || plain.type().emitsPairs();
-            return aggregates.fileBytes((ExchangeNode) exchanges.get(side), hasValues, join.callSite());
+            bytes[side] = results.fileBytes(build, hasValues, join.callSite());
+            if (!shufflesScan(probe) && favors(join, side, bytes[side], Long.MAX_VALUE)) {
+                bytes[1 - side] = results.fileBytes(probe, true, join.callSite());
+            }
+        } else {
+            bytes[side] = (long)
+                    (bytes[side] * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
         }
-        return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
     }
 
     private Optional<PlanNode> broadcast(

@@ -118,6 +118,34 @@ class BroadcastAggregationsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {20_000, 80})
+    void theMeasuredSizeOfACachedResultDecidesWhetherItsAggregateIsBroadcast(int rows) throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            Dataset<Sale> cached = sales(cluster)
+                    .map(sale -> new Sale(sale.id() % rows, sale.shop(), 0))
+                    .distinct()
+                    .cache();
+            assertThat(cached.count()).isEqualTo(rows);
+            cluster.forgetEvents();
+            KeyedDataset<Integer, Long> counts =
+                    cached.mapToPair(sale -> Pair.of(sale.shop(), 1L)).reduceByKey(Long::sum);
+
+            List<Pair<Sale, Long>> joined =
+                    cached.keyBy(Sale::shop).join(counts).values().collect();
+
+            assertThat(Set.copyOf(joined))
+                    .hasSameSizeAs(joined)
+                    .isEqualTo(SALES.stream()
+                            .limit(rows)
+                            .map(sale -> Pair.of(new Sale(sale.id(), sale.shop(), 0), rows / 40L))
+                            .collect(Collectors.toSet()));
+            assertThat(cluster.events(EngineEvent.JobStarted.class)
+                            .anyMatch(job -> job.description().startsWith("fetch a side to broadcast")))
+                    .isEqualTo(rows == SALES.size());
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aCachedScanIsNotShuffledToJoinItsOwnAggregate(boolean fits) throws IOException {
         try (TestCluster cluster = cluster(fits ? "1m" : "16b")) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -13,17 +14,17 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * Measures the result of an aggregation, whose size does not follow from that of its files. A job runs its shuffle, which later jobs
+ * Measures an aggregation or a cached result, whose size does not follow from that of its files. A job runs its shuffle, which later jobs
  * reuse, and computes one partition. Thread-safe: a synchronized map.
  */
-final class AggregateSizes {
+final class ResultSizes {
     /** Rows are assumed to take this many times as much as objects as in a file. */
     private static final int OBJECT_BYTES_PER_FILE_BYTE = 3;
 
     private final PlanContext context;
     private final Map<PlanNode, Long> known = Collections.synchronizedMap(new WeakHashMap<>());
 
-    AggregateSizes(PlanContext context) {
+    ResultSizes(PlanContext context) {
         this.context = context;
     }
 
@@ -32,6 +33,14 @@ final class AggregateSizes {
         return InPlaceReductions.belowPipes(rows) instanceof ReduceNode reduce
                 && reduce.operator() instanceof ReduceOperator.Aggregate
                 && reduce.exchanges().get(0).partitioning() instanceof Partitioning.Hash
+                && rows.determinism() != Determinism.INDETERMINATE;
+    }
+
+    /** Returns whether some rows are read from a cache, which keeps the partition that is measured. */
+    static boolean isCached(PlanNode rows) {
+        return InPlaceReductions.belowPipes(rows) instanceof CacheNode cache
+                && cache.kind() == CacheNode.Kind.PERSISTED
+                && rows.partitions() > 0
                 && rows.determinism() != Determinism.INDETERMINATE;
     }
 
