@@ -183,9 +183,8 @@ public final class ConfinedCode {
                         .allMatch(field -> Modifier.isFinal(field.getModifiers()) && isConstant(field.getType()));
     }
 
-    /** Tests in the same packages have another code source. */
     private static boolean isEngine(Class<?> type) {
-        return type.getProtectionDomain() == ConfinedCode.class.getProtectionDomain()
+        return ApplicationClasses.isEngineOrJdk(type)
                 && ENGINE_CLASSES.matcher(type.getName()).matches();
     }
 

@@ -320,6 +320,17 @@ public final class Batch {
         }
     }
 
+    /** Returns the sum of the {@link #lengths}. */
+    public long totalLength() {
+        int[] lengths = new int[size];
+        lengths(lengths);
+        long total = 0;
+        for (int length : lengths) {
+            total += length;
+        }
+        return total;
+    }
+
     /** Returns the result of {@link #lengths} if it is the same for any row of these columns, and otherwise -1. */
     public int commonLength() {
         for (Leaf leaf : leaves) {

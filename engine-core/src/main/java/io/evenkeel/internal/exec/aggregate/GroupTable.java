@@ -218,15 +218,7 @@ public final class GroupTable {
     }
     /** Returns an estimate of how much the states can grow by merging these pairs. */
     long maxGrowth(Batch pairs) {
-        if (stateType() != null) {
-            return 0;
-        }
-        int[] encoded = lengths(pairs.values());
-        long total = 0;
-        for (int row = 0; row < pairs.size(); row++) {
-            total += encoded[row];
-        }
-        return total;
+        return stateType() != null ? 0 : pairs.values().totalLength();
     }
 
     private int[] lengths(Batch batch) {

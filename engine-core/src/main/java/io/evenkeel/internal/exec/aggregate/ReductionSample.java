@@ -3,7 +3,6 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.vector.Batch;
-import java.util.Arrays;
 
 /**
  * Measures how much a partial aggregation would shrink the rows that bypass it. It aggregates all rows of one key in {@value
@@ -29,7 +28,6 @@ final class ReductionSample implements AutoCloseable {
     private final GroupTable table;
     private final MemoryLease memory;
     private final long maxBytes;
-    private final int[] lengths = new int[Batch.MAX_ROWS];
     private long rows;
     private long rowBytes;
     private long nextCheck = FIRST_CHECK_BYTES;
@@ -50,7 +48,7 @@ final class ReductionSample implements AutoCloseable {
         }
         table.merge(pairs, Integer.MAX_VALUE);
         rows += pairs.size();
-        rowBytes += bytes(pairs);
+        rowBytes += pairs.totalLength();
         boolean isFull = !memory.growWithin(table.bytes(0), maxBytes);
         if (isFull || rowBytes >= nextCheck) {
             nextCheck = 2 * rowBytes;
@@ -68,14 +66,9 @@ final class ReductionSample implements AutoCloseable {
         for (int group = 0; group < table.size(); ) {
             Batch pairs = table.pairs(group);
             group += pairs.size();
-            bytes += bytes(pairs);
+            bytes += pairs.totalLength();
         }
         return bytes;
-    }
-
-    private long bytes(Batch pairs) {
-        pairs.lengths(lengths);
-        return Arrays.stream(lengths, 0, pairs.size()).asLongStream().sum();
     }
 
     boolean favoursCombining() {

@@ -58,7 +58,6 @@ public final class ExchangeWriter implements Closeable {
     private boolean wasDenied;
     private @Nullable RecordLayout announced;
 
-    /** The current section, which is odd for rows with a {@link RawTag}. */
     private int section;
 
     // per row of the current batch
@@ -124,12 +123,13 @@ public final class ExchangeWriter implements Closeable {
     }
 
     private void enterSection(boolean isRaw) throws IOException {
-        if (isRaw != (section % 2 == 1)) {
+        int next = RawTag.sectionFor(isRaw, section);
+        if (next != section) {
             if (buffer != null) {
                 buffer.flush();
             }
             bufferedType = null;
-            section++;
+            section = next;
         }
     }
 

@@ -21,6 +21,15 @@ public enum RawTag {
 
     /** Returns whether the pairs of a layout have such values. */
     static boolean marks(RecordLayout layout) {
-        return layout.section() % 2 == 1;
+        return isRaw(layout.section());
+    }
+
+    /** Returns the section for the next pairs: the current one if it holds their kind, and otherwise the next. */
+    static int sectionFor(boolean areRaw, int current) {
+        return areRaw == isRaw(current) ? current : current + 1;
+    }
+
+    private static boolean isRaw(int section) {
+        return section % 2 == 1;
     }
 }
