@@ -46,6 +46,7 @@ final class PackageTable {
         "spill: codec.compression vector storage memory codec config stats " + BASE,
         "codegen: lambda optimizer.rule hash vector codec memory config " + BASE,
         "exec.project: codegen lambda hash vector codec memory stats " + BASE,
+        "intrinsic: exec.project lambda codec",
         "format.scan: operator exec.project codegen lambda vector codec memory " + BASE,
         "cache: lambda exec.project codegen spill hash vector storage memory codec config stats " + BASE,
         "broadcast: " + BASE,
@@ -152,7 +153,7 @@ final class PackageTable {
         "scheduler.spark: optimizer scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
                 + " shuffle.read file format.file storage.store exec.aggregate shuffle.format shuffle cache storage memory codec config event stats "
                 + BASE,
-        "launcher: command event.log event config " + BASE,
+        "launcher: intrinsic command event.log event config " + BASE,
         "rpc: " + BASE,
         "scheduler.process: straggler rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
                 + " broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.read shuffle cache storage memory codec config"

@@ -12,6 +12,10 @@ public final class ApplicationSettingGroup implements SettingGroup {
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(ApplicationSettings.MASTER, ApplicationSettings.NAME, ApplicationSettings.DEFAULT_PARALLELISM);
+        return List.of(
+                ApplicationSettings.MASTER,
+                ApplicationSettings.NAME,
+                ApplicationSettings.DEFAULT_PARALLELISM,
+                ApplicationSettings.INTRINSICS);
     }
 }

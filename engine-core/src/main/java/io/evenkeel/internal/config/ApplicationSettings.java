@@ -40,6 +40,12 @@ public record ApplicationSettings(String name, JobMaster master, int defaultPara
                     Alias.of("spark.default.parallelism"),
                     Alias.of("spark.sql.shuffle.partitions").givingWay());
 
+    public static final Setting<Boolean> INTRINSICS = Setting.flag(
+            "evenkeel.app.intrinsics",
+            true,
+            "Whether the launcher adds fast paths to the program's calls of String.format, String.split, the parsers of"
+                    + " dates and similar methods of the JDK. It is read before the program starts.");
+
     public static ApplicationSettings from(Configuration configuration) {
         return new ApplicationSettings(
                 configuration.get(NAME), configuration.get(MASTER), configuration.get(DEFAULT_PARALLELISM));

@@ -43,13 +43,6 @@ final class ExpressionBuilder {
 
     private static final String CONSTANT = "\2";
 
-    /** The regular expressions that match exactly their last character, which is ASCII. */
-    private static final Pattern ONE_CHARACTER = Pattern.compile("[\\p{ASCII}&&[^.$|()\\[{^?*+\\\\]]|\\\\\\p{Punct}");
-
-    /** Those that match one character of a class, or a run of such. */
-    private static final Pattern SEPARATORS = Pattern.compile(
-            "(" + ONE_CHARACTER + "|\\\\[sSwWdDtn]|\\\\[pP]\\{\\w+}|\\[([^\\[\\]\\\\]|\\\\[^QEc])+])\\+?");
-
     final EnumOperations enums;
     final ConstantLookups lookups;
     final FormatCalls formats;
@@ -239,7 +232,7 @@ final class ExpressionBuilder {
     private static @Nullable Value split(List<Value> arguments) {
         if (!(arguments.get(1) instanceof Captured constant
                 && constant.object() instanceof String regex
-                && SEPARATORS.matcher(regex).matches())) {
+                && Separators.isSimple(regex))) {
             return null;
         }
         Value limit = arguments.size() == 2 ? new Value.Constant(0, int.class) : arguments.get(2);
@@ -277,7 +270,7 @@ final class ExpressionBuilder {
     private @Nullable Value ofSplit(String name, Class<?> type, Expression split, List<Value> more) {
         String regex = ((Captured) split.operands().get(1)).object().toString();
         List<Value> operands = new ArrayList<>(split.operands());
-        if (ONE_CHARACTER.matcher(regex).matches()) {
+        if (Separators.isOneCharacter(regex)) {
             operands.set(1, new Value.Constant((int) regex.charAt(regex.length() - 1), int.class));
         }
         operands.addAll(2, more);

@@ -19,7 +19,7 @@ import java.util.Optional;
  * Finds the fields that a formatter prints, by letting it print this object. The JDK's printers ask for the same fields
  * whatever their values are. Confined to one thread.
  */
-final class PrintedFields implements TemporalAccessor {
+public final class PrintedFields implements TemporalAccessor {
     private static final LocalDateTime SAMPLE = LocalDate.EPOCH.atStartOfDay();
 
     private ChronoUnit finest = ChronoUnit.DAYS;
@@ -27,7 +27,7 @@ final class PrintedFields implements TemporalAccessor {
     private PrintedFields() {}
 
     /** Returns days, hours or minutes if the output depends only on the local time up to that unit; otherwise empty. */
-    static Optional<ChronoUnit> finestUnit(DateTimeFormatter formatter) {
+    public static Optional<ChronoUnit> finestUnit(DateTimeFormatter formatter) {
         if (formatter.getChronology() != null && !(formatter.getChronology() instanceof IsoChronology)) {
             return Optional.empty();
         }

@@ -8,6 +8,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,6 +17,7 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +44,24 @@ public final class ApplicationClassLoader extends URLClassLoader {
     private final List<String> shared;
     private final Map<String, Path> files;
     private final List<Path> nativeDirectories;
+    private final boolean addsIntrinsics;
 
     /**
      * @param places the program's jars and directories
      * @param files files that are resources with these names
      * @param nativeDirectories the directories of the program's native libraries
+     * @param addsIntrinsics whether its classes are {@linkplain RewrittenClass rewritten}
      * @param engine loads the shared classes
      */
-    ApplicationClassLoader(URL[] places, Map<String, Path> files, List<Path> nativeDirectories, ClassLoader engine) {
+    ApplicationClassLoader(
+            URL[] places,
+            Map<String, Path> files,
+            List<Path> nativeDirectories,
+            boolean addsIntrinsics,
+            ClassLoader engine) {
         super(places, ClassLoader.getPlatformClassLoader());
         this.engine = engine;
+        this.addsIntrinsics = addsIntrinsics;
         this.files = Map.copyOf(files);
         this.nativeDirectories = List.copyOf(nativeDirectories);
         this.shared = Stream.concat(ALWAYS_SHARED.stream(), listed(engine)).toList();
@@ -65,7 +76,8 @@ public final class ApplicationClassLoader extends URLClassLoader {
                 paths,
                 nativeDirectories.stream()
                         .map(directory -> directory.toAbsolutePath().toString())
-                        .toList());
+                        .toList(),
+                addsIntrinsics);
     }
 
     /** Returns the prefixes that the engine's jars list, one per line. */
@@ -110,6 +122,34 @@ public final class ApplicationClassLoader extends URLClassLoader {
             return findClass(name);
         } catch (ClassNotFoundException e) {
             return null;
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        RewrittenClass rewritten =
+                addsIntrinsics ? RewrittenClass.find(name, this).orElse(null) : null;
+        if (rewritten == null || !joinsPackage(name, rewritten)) {
+            return super.findClass(name);
+        }
+        CodeSource source = new CodeSource(rewritten.source(), (CodeSigner[]) null);
+        return defineClass(name, rewritten.bytes(), 0, rewritten.bytes().length, source);
+    }
+
+    /** Defines the package of a class if it is new. Returns false if it may be sealed, which the superclass has to check. */
+    private boolean joinsPackage(String className, RewrittenClass rewritten) {
+        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        Manifest manifest = rewritten.manifest();
+        Package known = getDefinedPackage(name);
+        if (name.isEmpty()) {
+            return true;
+        } else if (known != null) {
+            return !known.isSealed() && !rewritten.maySeal();
+        }
+        try {
+            return manifest == null || definePackage(name, manifest, rewritten.source()) != null;
+        } catch (IllegalArgumentException e) {
+            return joinsPackage(className, rewritten); // another thread has just defined it
         }
     }
 

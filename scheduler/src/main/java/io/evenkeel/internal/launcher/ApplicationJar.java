@@ -36,9 +36,10 @@ final class ApplicationJar {
      * Finds the main method.
      *
      * @param givenClass the main class; otherwise the jar's manifest names it
+     * @param addsIntrinsics whether its classes are {@linkplain RewrittenClass rewritten}
      * @throws LaunchException if the jar, the class or its main method is missing
      */
-    static ApplicationJar open(ProgramClassPath classPath, Optional<String> givenClass) {
+    static ApplicationJar open(ProgramClassPath classPath, Optional<String> givenClass, boolean addsIntrinsics) {
         Path jar = classPath.jar();
         if (!Files.isRegularFile(jar)) {
             throw notFound("no such application jar: " + jar.toAbsolutePath(), null);
@@ -49,6 +50,7 @@ final class ApplicationJar {
                 urls(classPath.places()),
                 classPath.files(),
                 classPath.nativeDirectories(),
+                addsIntrinsics,
                 ApplicationJar.class.getClassLoader());
         return new ApplicationJar(classLoader, className, mainMethod(classLoader, className, jar));
     }

@@ -18,8 +18,10 @@ import java.util.Map;
  * @param jars and directories, as URIs
  * @param files those that are resources, by their names
  * @param nativeDirectories the directories of its native libraries
+ * @param addsIntrinsics whether its classes get fast paths for methods of the JDK
  */
-public record ProgramLocations(List<String> jars, Map<String, String> files, List<String> nativeDirectories)
+public record ProgramLocations(
+        List<String> jars, Map<String, String> files, List<String> nativeDirectories, boolean addsIntrinsics)
         implements Serializable {
 
     /** Loads the program's classes as the launcher does. */
@@ -38,6 +40,7 @@ public record ProgramLocations(List<String> jars, Map<String, String> files, Lis
                 urls.toArray(URL[]::new),
                 paths,
                 nativeDirectories.stream().map(Path::of).toList(),
+                addsIntrinsics,
                 engine);
     }
 }

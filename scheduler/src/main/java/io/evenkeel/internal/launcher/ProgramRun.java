@@ -115,7 +115,8 @@ final class ProgramRun {
         ResolvedConfiguration resolved = request.resolve(environment);
         ProgramClassPath classPath =
                 ProgramClassPath.read(jar, resolved.configuration(), environment.packageFinder(), environment::tell);
-        ApplicationJar application = ApplicationJar.open(classPath, request.mainClass());
+        ApplicationJar application = ApplicationJar.open(
+                classPath, request.mainClass(), resolved.configuration().get(ApplicationSettings.INTRINSICS));
         handOver(resolved, application.mainClassName());
         if (request.verbose()) {
             environment.tell("class path: "

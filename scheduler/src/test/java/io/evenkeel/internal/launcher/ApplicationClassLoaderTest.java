@@ -21,8 +21,8 @@ final class ApplicationClassLoaderTest {
         Path program = jar(directory, "program", "other");
         try (URLClassLoader engine = new URLClassLoader(
                         new URL[] {connector.toUri().toURL()}, ApplicationJar.class.getClassLoader());
-                ApplicationClassLoader loader =
-                        new ApplicationClassLoader(new URL[] {program.toUri().toURL()}, Map.of(), List.of(), engine)) {
+                ApplicationClassLoader loader = new ApplicationClassLoader(
+                        new URL[] {program.toUri().toURL()}, Map.of(), List.of(), true, engine)) {
             assertThat(ownerOf("shared.Type", loader)).isEqualTo("engine");
             assertThat(ownerOf("own.Type", loader)).isEqualTo("program");
         }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application jars as the launcher runs them. The programs answer through system properties of the test's JVM. */
 final class ApplicationJarTest {
@@ -39,6 +41,25 @@ final class ApplicationJarTest {
         assertThat(System.getProperty(ANSWER)).isEqualTo("--help||b ctrue");
         assertThat(launcher.properties()).containsEntry("evenkeel.app.name", "app.Main");
         assertThat(Thread.currentThread().getContextClassLoader()).isNotInstanceOf(ApplicationClassLoader.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClassGetsIntrinsicsUnlessTheyAreOffAndKeepsItsCodeSourceAndPackage(boolean areOn) throws IOException {
+        Path jar = program("app.Main", """
+                        var zones = new java.util.IdentityHashMap<Object, Object>();
+                        for (int i = 0; i < 1000; i++) zones.put(java.time.ZoneId.of("Asia/Tokyo"), "");
+                        answer((zones.size() < 1000)
+                                + " " + (Main.class.getProtectionDomain() == Other.class.getProtectionDomain())
+                                + " " + (Main.class.getPackage() == Other.class.getPackage()));""")
+                .source("app.Other", "package app; class Other {}")
+                .mainClass("app.Main")
+                .pack("an app.jar");
+
+        assertThat(launcher.run("submit", "--conf", "evenkeel.app.intrinsics=" + areOn, jar.toString()))
+                .isZero();
+
+        assertThat(System.getProperty(ANSWER)).isEqualTo(areOn + " true true");
     }
 
     @Test

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The positions of the fields in a timestamp of fixed width, such as {@code dd/MMM/yyyy:HH:mm:ss Z}. It rearranges such
  * a string into ISO 8601. The layout is read from the description of a formatter, which the JDK does not specify, so a
- * month is accepted only once the formatter has parsed a sample of it to the same result. Confined to the task's
- * thread.
+ * month is accepted only once the formatter has parsed a sample of it to the same result. Immutable once it is created.
  */
 final class TimeLayout {
     private static final Pattern PART = Pattern.compile(
@@ -53,10 +53,10 @@ final class TimeLayout {
     /** Where the letters of a month's name go, after the timestamp. */
     private static final int NAME = ZEROS.length();
 
-    private final byte[] iso = Arrays.copyOf(ZEROS.getBytes(StandardCharsets.US_ASCII), NAME + NAME_LENGTH);
+    private final byte[] blank = Arrays.copyOf(ZEROS.getBytes(StandardCharsets.US_ASCII), NAME + NAME_LENGTH);
     private final int isoLength;
 
-    /** For each character its place in {@link #iso}, or its complement if it is a literal. */
+    /** For each character its place in ISO 8601, or its complement if it is a literal. */
     private final int[] places = new int[MAX_LENGTH];
 
     private final BitSet filled = new BitSet();
@@ -123,15 +123,16 @@ final class TimeLayout {
     /** Learns the names of the months. One of another length is left to the formatter. */
     private boolean agreesWith(DateTimeFormatter formatter) {
         Arrays.fill(monthNames, -1);
+        byte[] iso = blank.clone();
         boolean hasSample = false;
         for (Month month : Month.values()) {
             String sample = formatter.format(
                     OffsetDateTime.of(1987, month.getValue(), 23, 14, 56, 41, 123_456_789, ZoneOffset.of("-03:30")));
             byte[] bytes = sample.getBytes(StandardCharsets.UTF_8);
-            if (scatter(bytes, 0, bytes.length)) {
-                monthNames[month.getValue() - 1] = name();
+            if (scatter(bytes, 0, bytes.length, iso)) {
+                monthNames[month.getValue() - 1] = name(iso);
                 hasSample = true;
-                if (!resolve() || !isResultOf(formatter, sample)) {
+                if (!resolve(iso) || !isResultOf(formatter, sample, iso)) {
                     return false;
                 }
             }
@@ -139,7 +140,7 @@ final class TimeLayout {
         return hasSample;
     }
 
-    private boolean isResultOf(DateTimeFormatter formatter, String sample) {
+    private boolean isResultOf(DateTimeFormatter formatter, String sample, byte[] iso) {
         String text = new String(iso, 0, isoLength, StandardCharsets.US_ASCII);
         try {
             return switch (isoLength) {
@@ -152,14 +153,25 @@ final class TimeLayout {
         }
     }
 
-    /** Returns the kernel for such strings, given the one for ISO 8601, which validates the fields. */
+    /** Returns a kernel of one thread for such strings, given the one for ISO 8601, which validates the fields. */
     StringKernels.Kernel before(StringKernels.Kernel parser) {
-        return (bytes, start, end, first, second) -> scatter(bytes, start, end) && resolve()
+        byte[] iso = blank.clone();
+        return (bytes, start, end, first, second) -> scatter(bytes, start, end, iso) && resolve(iso)
                 ? parser.apply(iso, 0, isoLength, 0, 0)
                 : StringKernels.DECLINED;
     }
 
-    private boolean scatter(byte[] bytes, int start, int end) {
+    /** Returns a new array that begins with {@link #isoLength} characters of ISO 8601; null for a string of another layout. */
+    byte @Nullable [] toIso(byte[] string) {
+        byte[] iso = blank.clone();
+        return scatter(string, 0, string.length, iso) && resolve(iso) ? iso : null;
+    }
+
+    int isoLength() {
+        return isoLength;
+    }
+
+    private boolean scatter(byte[] bytes, int start, int end, byte[] iso) {
         boolean matches = end - start == length;
         for (int i = 0; i < length && matches; i++) {
             if (places[i] >= 0) {
@@ -171,14 +183,14 @@ final class TimeLayout {
         return matches;
     }
 
-    private int name() {
+    private static int name(byte[] iso) {
         return (iso[NAME] & 0xFF) << 16 | (iso[NAME + 1] & 0xFF) << 8 | (iso[NAME + 2] & 0xFF);
     }
 
     /** Writes the number of a named month. Returns false for the years before 1000, since an era has no year 0. */
-    private boolean resolve() {
+    private boolean resolve(byte[] iso) {
         if (filled.get(NAME)) {
-            int name = name();
+            int name = name(iso);
             int month = monthNames.length;
             while (month > 0 && monthNames[month - 1] != name) {
                 month--;

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,7 @@ final class TimeParsers {
     private static final Set<String> WITH_OFFSET = Set.of("OffsetDateTime.parse", "ZonedDateTime.parse");
 
     /** One word of a parsed timestamp. */
-    private enum Field {
+    enum Field {
         EPOCH_SECOND,
         NANO_OF_SECOND,
         EPOCH_DAY,
@@ -73,7 +74,7 @@ final class TimeParsers {
         return List.of();
     }
 
-    private static boolean isIso(DateTimeFormatter formatter, Class<?> type) {
+    static boolean isIso(DateTimeFormatter formatter, Class<?> type) {
         if (type == LocalDate.class) {
             return formatter.equals(DateTimeFormatter.ISO_LOCAL_DATE) || formatter.equals(DateTimeFormatter.ISO_DATE);
         }
@@ -87,9 +88,7 @@ final class TimeParsers {
     private static List<Kernel> ofIso(Expression call) {
         Method getter = parserOf(call).equals(call) ? null : call.method();
         return switch (getter == null ? call.name() : getter.getName()) {
-            case "LocalDate.parse" ->
-                List.of((bytes, start, end, first, second) ->
-                        end - start == DATE_LENGTH ? epochDay(bytes, start) : DECLINED);
+            case "LocalDate.parse" -> List.of((bytes, start, end, first, second) -> parseDate(bytes, start, end));
             case "LocalDateTime.parse" -> kernels(false, Field.EPOCH_DAY, Field.NANO_OF_DAY);
             case "Instant.parse", "toInstant" -> kernels(true, Field.EPOCH_SECOND, Field.NANO_OF_SECOND);
             case "toLocalDateTime" -> kernels(true, Field.EPOCH_DAY, Field.NANO_OF_DAY);
@@ -106,7 +105,18 @@ final class TimeParsers {
                 .toList();
     }
 
-    private static long parse(byte[] bytes, int start, int end, boolean hasOffset, Field field) {
+    static long parseDate(byte[] bytes, int start, int end) {
+        return end - start == DATE_LENGTH ? epochDay(bytes, start) : DECLINED;
+    }
+
+    /** Returns the offset of a timestamp that has been parsed with one. */
+    static ZoneOffset offset(byte[] bytes, int end) {
+        return bytes[end - 1] == 'Z'
+                ? ZoneOffset.UTC
+                : ZoneOffset.ofTotalSeconds((int) offsetSeconds(bytes, end - OFFSET_LENGTH));
+    }
+
+    static long parse(byte[] bytes, int start, int end, boolean hasOffset, Field field) {
         if (end - start < SHAPE.length) {
             return DECLINED;
         }

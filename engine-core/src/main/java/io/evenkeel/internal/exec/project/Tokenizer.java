@@ -7,9 +7,10 @@ import io.evenkeel.internal.vector.Dictionary;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Runs {@link String#split} on bytes, for a pattern that matches one character or a run of such. Confined to the task's thread. */
-final class Tokenizer {
+/** Runs {@link String#split} on bytes, for a pattern that matches one character or a run of such. Confined to the task's thread, except for {@link #split(String)}. */
+public final class Tokenizer {
     private static final int ASCII = 128;
 
     /** These patterns match no character beyond ASCII. */
@@ -26,8 +27,8 @@ final class Tokenizer {
     /** The end of each part of the current string, as if the pattern matched no runs. */
     private final int[] ends = new int[Batch.MAX_ROWS + 1];
 
-    /** @param limit 0 to remove the empty strings at the end; not positive for {@link #split} */
-    Tokenizer(Pattern pattern, int limit) {
+    /** @param limit 0 to remove the empty strings at the end; not positive if the parts are added to a dictionary */
+    public Tokenizer(Pattern pattern, int limit) {
         this.pattern = pattern;
         this.limit = limit;
         this.takesAnyString = ONLY_ASCII.matcher(pattern.pattern()).matches();
@@ -71,6 +72,33 @@ final class Tokenizer {
             start = ends[part] + 1;
         }
         return count <= max;
+    }
+
+    /** Returns the parts of a string. */
+    public String[] split(String string) {
+        byte[] bytes = asciiBytes(string);
+        if (bytes == null) {
+            return pattern.split(string, limit);
+        }
+        String[] parts = new String[(int) count(bytes, 0, bytes.length)];
+        for (int part = 0, from = 0; part < parts.length; part++) {
+            int end = part == limit - 1 ? bytes.length : skip(0, bytes, from, bytes.length);
+            parts[part] = string.substring(from, end);
+            from = matchesRuns ? skip(1, bytes, end + 1, bytes.length) : end + 1;
+        }
+        return parts;
+    }
+
+    /** Returns null if a string has other characters than ASCII. */
+    static byte @Nullable [] asciiBytes(String string) {
+        byte[] bytes = new byte[string.length()];
+        int all = 0;
+        for (int i = 0; i < bytes.length; i++) {
+            char character = string.charAt(i);
+            bytes[i] = (byte) character;
+            all |= character;
+        }
+        return all < ASCII ? bytes : null;
     }
 
     /** Returns the number of parts, or more than {@code max}. It takes no branch on the bytes. */
