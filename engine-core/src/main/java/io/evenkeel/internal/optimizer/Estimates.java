@@ -8,6 +8,8 @@ import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -23,7 +25,8 @@ final class Estimates {
     private static final double FILTER_SELECTIVITY = 0.25;
 
     /**
-     * @param fileBytes the size of the files and collections that the rows come from; empty if some come from elsewhere
+     * @param fileBytes the size of the files and collections that the rows come from, without the right sides of semi
+     *     and anti joins; empty if some come from elsewhere
      * @param keyFraction the fraction of their keys that filters are assumed to leave
      */
     record Estimate(OptionalLong fileBytes, double keyFraction) {}
@@ -66,7 +69,9 @@ final class Estimates {
             }
             sum += input.fileBytes().getAsLong();
         }
-        return OptionalLong.of(sum);
+        boolean filtersLeft = ReduceNode.operatorOf(node).orElse(null) instanceof ReduceOperator.AnyJoin join
+                && !join.type().emitsPairs();
+        return filtersLeft ? inputs.get(0).fileBytes() : OptionalLong.of(sum);
     }
 
     private static double keyFraction(PlanNode node, List<Estimate> inputs) {

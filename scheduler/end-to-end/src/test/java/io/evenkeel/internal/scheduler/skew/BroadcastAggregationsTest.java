@@ -117,6 +117,27 @@ class BroadcastAggregationsTest {
         }
     }
 
+    @Test
+    void aSmallSideStaysSmallAfterASemiJoinWithLargeFiles() throws IOException {
+        try (TestCluster cluster = cluster("1m")) {
+            Dataset<Sale> sales = sales(cluster);
+            KeyedDataset<Integer, Integer> shops = cluster.session()
+                    .of(List.of(3, 4, 50))
+                    .keyBy(shop -> shop)
+                    .semiJoin(sales.keyBy(Sale::shop).mapValues(Sale::cents).reduceByKey(Long::sum));
+
+            var joined = sales.keyBy(Sale::shop).join(shops).values().map(pair -> pair.left());
+
+            assertThat(joined.collect())
+                    .containsExactlyInAnyOrderElementsOf(SALES.stream()
+                            .filter(sale -> sale.shop() == 3 || sale.shop() == 4)
+                            .toList());
+            assertThat(cluster.events(EngineEvent.JobStarted.class))
+                    .anyMatch(job -> job.description().startsWith("fetch a side to broadcast"));
+            assertThat(joined.explain()).contains("inner join, right side broadcast");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {20_000, 80})
     void theMeasuredSizeOfACachedResultDecidesWhetherItsAggregateIsBroadcast(int rows) throws IOException {
