@@ -254,7 +254,9 @@ final class Calls {
 
     /** Returns whether a lambda that captures a value has no state of its own that its calls could change. */
     private static boolean isShareable(Value value) {
-        return value instanceof Value.Input || JdkCalls.isImmutable(value.type());
+        return value instanceof Value.Input
+                || JdkCalls.isImmutable(value.type())
+                || (value instanceof Value.OptionalOf optional && isShareable(optional.value()));
     }
 
     /** Returns the object that a constructor builds at an allocation site. */

@@ -125,7 +125,8 @@ final class OptionalCalls {
         if (receiver.equals(OptionalOf.EMPTY)) {
             return switch (method.getName()) {
                 case "map", "flatMap", "filter" -> receiver;
-                case "orElseGet" -> calls.virtual(MethodResolver.functionalMethod(Supplier.class), List.of(function));
+                case "orElseGet" -> supply(calls, function);
+                case "or" -> resolve(calls, path, supply(calls, function)) instanceof OptionalOf other ? other : null;
                 default -> null;
             };
         }
@@ -141,8 +142,13 @@ final class OptionalCalls {
             case "filter" ->
                 path.holds(apply(calls, method, function, receiver), sign -> sign != 0) ? receiver : OptionalOf.EMPTY;
             case "orElseGet", "orElseThrow" -> receiver.value();
+            case "or" -> receiver;
             default -> null;
         };
+    }
+
+    private static Value supply(Calls calls, Value supplier) {
+        return calls.virtual(MethodResolver.functionalMethod(Supplier.class), List.of(supplier));
     }
 
     private static Value wrap(Calls calls, Value value) {
@@ -158,6 +164,15 @@ final class OptionalCalls {
             case "orElse" -> {
                 calls.findings.branches();
                 yield calls.values.merge(receiver.value(), arguments.get(1));
+            }
+            case "or" -> {
+                Value other = supply(calls, arguments.get(1));
+                if (!(other instanceof OptionalOf known)) {
+                    calls.findings.consume(other);
+                    yield null;
+                }
+                calls.findings.branches();
+                yield wrap(calls, calls.values.merge(receiver.value(), known.value()));
             }
             case "map" -> wrap(calls, apply(calls, method, arguments.get(1), receiver));
             case "filter" -> {

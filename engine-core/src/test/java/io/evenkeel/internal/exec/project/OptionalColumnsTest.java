@@ -73,6 +73,12 @@ final class OptionalColumnsTest {
         check(order -> order.tip().orElse(BigDecimal.ZERO).add(BigDecimal.ONE));
         check(order -> order.due().map(LocalDate::toEpochDay).orElseGet(() -> 7L) + order.id());
         check(order -> new Text(order.address().map(Address::city).orElse("nowhere")));
+        check(order -> new Text(
+                order.coupon().or(() -> order.address().map(Address::city)).orElse("neither")));
+        check(order -> {
+            Optional<String> city = order.address().map(Address::city);
+            return new Text(order.coupon().or(() -> city).orElse("neither"));
+        });
         check(order -> order.address().flatMap(Address::floor).orElse(0) + 1);
         check(order -> order.codes().isPresent()
                 ? order.codes().get().stream().mapToLong(code -> code).sum()
