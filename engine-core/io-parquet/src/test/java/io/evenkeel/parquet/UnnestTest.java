@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway") // values may be null
 final class UnnestTest {
     private static final int ROWS = 6_000;
+
+    private static final Pattern SKU = Pattern.compile("sku-(\\d\\d?)");
 
     record Item(
             String sku,
@@ -148,6 +151,67 @@ final class UnnestTest {
         check(Line.class, true, order -> {
             List<Line> lines = new ArrayList<>(order.items().size());
             order.items().forEach(item -> lines.add(line(order, item)));
+            return lines;
+        });
+    }
+
+    @Test
+    void anIterationMayFormatBuildAndMatchStrings() throws Exception {
+        check(Line.class, true, order -> {
+            String prefix = new StringBuilder().append(order.id()).append("/").toString();
+            return IntStream.range(0, order.items().size())
+                    .mapToObj(i -> new Line(i, String.format("%s%02d", prefix, i + 1), null))
+                    .toList();
+        });
+        check(Line.class, true, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (Item item : order.items()) {
+                Matcher match = SKU.matcher(item.sku());
+                if (match.matches()) {
+                    lines.add(new Line(
+                            0,
+                            new StringBuilder()
+                                    .append(match.group(1))
+                                    .append(order.id())
+                                    .toString(),
+                            null));
+                }
+            }
+            return lines;
+        });
+    }
+
+    @Test
+    void anObjectThatOutlivesAnIterationIsLeftToTheFunction() throws Exception {
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            StringBuilder path = new StringBuilder();
+            for (Item item : order.items()) {
+                lines.add(new Line(path.append(item.quantity()).toString().length(), "", null));
+            }
+            return lines;
+        });
+        check(Line.class, false, order -> {
+            Stream<Item> items = order.items().stream();
+            StringBuilder path = new StringBuilder();
+            return items.map(item ->
+                            new Line(path.append(item.quantity()).toString().length(), "", null))
+                    .toList();
+        });
+        check(Line.class, false, order -> {
+            Matcher digit = SKU.matcher("sku-1 sku-2" + order.id());
+            return order.items().stream()
+                    .filter(item -> digit.find())
+                    .map(item -> line(order, item))
+                    .toList();
+        });
+        check(Line.class, false, order -> {
+            List<Line> lines = new ArrayList<>();
+            Object[] last = {"none"};
+            for (Item item : order.items()) {
+                lines.add(new Line(0, String.format("%s", last), null));
+                last[0] = item.sku();
+            }
             return lines;
         });
     }

@@ -147,7 +147,10 @@ final class ExecutionPath {
                 : known;
     }
 
-    /** Returns whether it follows the state of local objects. In a traversal, they could carry it from one element to the next. */
+    /**
+     * Returns whether it follows the fields of local objects, and local iterators and streams. In a traversal, they could
+     * carry state from one element to the next.
+     */
     boolean tracksObjects() {
         return expressions != null && (traversal == null || traversal.isOfNothing());
     }

@@ -94,6 +94,13 @@ final class ExpressionBuilder {
         roots.add(expression);
     }
 
+    /** Makes any further use of the builders, matchers and arrays so far end the path. */
+    void forgetObjects() {
+        builders.clear();
+        regexes.forgetMatchers();
+        formats.forgetArrays();
+    }
+
     /** Returns the number of earlier calls. */
     int nextFold() {
         return folds++;
@@ -129,7 +136,7 @@ final class ExpressionBuilder {
     /** Interprets the constructor of a decimal from an integer or a string, or of an empty {@code StringBuilder}. */
     @Nullable
     Value construct(Class<?> type, List<Value> arguments) {
-        if (type == StringBuilder.class && arguments.isEmpty() && path.tracksObjects()) {
+        if (type == StringBuilder.class && arguments.isEmpty()) {
             Value builder = new Value.Instance(type, true);
             builders.put(builder, new ArrayList<>());
             return builder;

@@ -61,7 +61,7 @@ public final class FormatCalls {
     @Nullable
     Value newArray(Class<?> type, Value length) {
         int size = length instanceof Value.Constant constant ? constant.number().intValue() : -1;
-        if (size < 0 || size > MAX_ARGUMENTS || !path.tracksObjects()) {
+        if (size < 0 || size > MAX_ARGUMENTS) {
             return null;
         }
         Value array = new Value.Instance(type, true);
@@ -72,6 +72,11 @@ public final class FormatCalls {
     /** Returns the elements of an array, or none if they are not known. Any further use of the array ends the path. */
     List<Value> takeElements(Value array) {
         return Objects.requireNonNullElse(arrays.remove(array), List.of());
+    }
+
+    /** Makes any further use of the arrays so far end the path. */
+    void forgetArrays() {
+        arrays.clear();
     }
 
     /** Returns whether it has stored an element. */

@@ -31,7 +31,7 @@ import org.objectweb.asm.tree.analysis.Frame;
  *
  * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave
  * all variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
- * Only {@link LoopCounters} are exempt.
+ * Only {@link LoopCounters} are exempt, and builders, matchers and arrays within the iteration that creates them.
  */
 @SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and arrays
 final class ListTraversal {
@@ -266,6 +266,7 @@ final class ListTraversal {
 
     /** Answers the test of a loop. */
     boolean hasNext() {
+        forgetObjects();
         element = state == State.BEFORE_LOOP ? first(source) : null;
         if (element == null) {
             counters.leave(Objects.requireNonNull(frame));
@@ -430,7 +431,7 @@ final class ListTraversal {
             element = first(receiver);
             state = State.IN_CALLBACK;
             if (element != null) {
-                calls.apply(Consumer.class, argument, List.of(element));
+                applyToElement(calls, Consumer.class, argument, element);
             }
             state = State.DONE;
             return new Value.Computed(void.class);
@@ -444,11 +445,11 @@ final class ListTraversal {
         Value current = element;
         source = Special.UNSET;
         if ((name.equals("map") || name.equals("mapToObj")) && argument instanceof Value.Closure) {
-            element = current == null ? null : calls.apply(callback, argument, List.of(current));
+            element = current == null ? null : applyToElement(calls, callback, argument, current);
             return newStream();
         } else if (name.equals("filter") && argument instanceof Value.Closure) {
             element =
-                    current != null && path.holds(calls.apply(callback, argument, List.of(current)), sign -> sign != 0)
+                    current != null && path.holds(applyToElement(calls, callback, argument, current), sign -> sign != 0)
                             ? current
                             : null;
             return newStream();
@@ -458,6 +459,21 @@ final class ListTraversal {
             return COLLECTED;
         }
         return null;
+    }
+
+    @CanIgnoreReturnValue
+    private Value applyToElement(Calls calls, Class<?> type, Value function, Value argument) {
+        forgetObjects();
+        Value result = calls.apply(type, function, List.of(argument));
+        forgetObjects();
+        return result;
+    }
+
+    /** Called wherever an iteration begins or ends, since an object that outlived one could carry state to the next. */
+    private void forgetObjects() {
+        if (!isOfNothing()) {
+            Objects.requireNonNull(path.expressions).forgetObjects();
+        }
     }
 
     private @Nullable Value ofIterator(String name) {

@@ -44,7 +44,7 @@ final class RegexCalls {
         Value last = arguments.get(arguments.size() - 1);
         return switch (ExpressionBuilder.nameOf(method) + '/' + method.getParameterCount()) {
             case "Pattern.compile/1" -> compile(first);
-            case "Pattern.matcher/1" -> path.tracksObjects() ? matcher(first, last) : null;
+            case "Pattern.matcher/1" -> matcher(first, last);
             case "Pattern.matches/2" -> match(matcher(compile(first), last), MatchMode.WHOLE);
             case "String.matches/1" -> match(matcher(compile(last), first), MatchMode.WHOLE);
             case "Matcher.matches/0" -> match(first, MatchMode.WHOLE);
@@ -56,6 +56,11 @@ final class RegexCalls {
             case "Matcher.replaceFirst/1" -> replace(Expression.REPLACE_FIRST, first, last);
             default -> null;
         };
+    }
+
+    /** Makes any further use of the matchers so far end the path. */
+    void forgetMatchers() {
+        matchers.clear();
     }
 
     private static @Nullable Value compile(Value syntax) {
