@@ -28,6 +28,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
  */
 final class GuardedCall extends MethodInsnNode {
 
+    /** An upper bound for the bytecode around the call. */
+    static final int MAX_ADDED_BYTES = 48;
+
     private static final String SITE = Type.getInternalName(IntrinsicCallSite.class);
 
     private static final int SITE_ARGUMENTS = 3;

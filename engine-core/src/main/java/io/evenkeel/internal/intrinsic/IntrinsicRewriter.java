@@ -7,6 +7,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.AnalyzerAdapter;
+import org.objectweb.asm.commons.CodeSizeEvaluator;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -22,6 +23,9 @@ public final class IntrinsicRewriter {
     public static final int HEADER_BYTES = 8;
 
     private static final int METHOD_REFERENCE_TAG = 10;
+
+    /** HotSpot only interprets a longer method ({@code HugeMethodLimit}). */
+    static final int MAX_COMPILED_BYTES = 8_000;
 
     private IntrinsicRewriter() {}
 
@@ -39,7 +43,7 @@ public final class IntrinsicRewriter {
             ClassReader reader = new ClassReader(classFile);
             return takes(classFile) && namesIntrinsic(reader) ? Optional.of(rewrite(reader)) : Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.empty(); // it is damaged or newer than ASM, or a method would become too long
+            return Optional.empty(); // it is damaged or newer than ASM
         }
     }
 
@@ -75,10 +79,16 @@ public final class IntrinsicRewriter {
     }
 
     private static void guardCalls(MethodNode method) {
+        CodeSizeEvaluator size = new CodeSizeEvaluator(null);
+        method.instructions.accept(size);
+        int room = MAX_COMPILED_BYTES - size.getMaxSize();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof MethodInsnNode call) {
                 Intrinsic intrinsic = Intrinsic.of(call.owner, call.name, call.desc);
-                if (intrinsic != null && (intrinsic != Intrinsic.FORMATTER || isConsumedByJdk(call))) {
+                if (intrinsic != null
+                        && room >= GuardedCall.MAX_ADDED_BYTES
+                        && (intrinsic != Intrinsic.FORMATTER || isConsumedByJdk(call))) {
+                    room -= GuardedCall.MAX_ADDED_BYTES;
                     method.instructions.set(call, new GuardedCall(call, intrinsic));
                 }
             }

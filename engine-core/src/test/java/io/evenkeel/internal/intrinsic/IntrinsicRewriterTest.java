@@ -15,6 +15,12 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.CodeSizeEvaluator;
+import org.objectweb.asm.tree.ClassNode;
 
 /** A rewritten class behaves like the original one. */
 final class IntrinsicRewriterTest {
@@ -107,8 +113,8 @@ final class IntrinsicRewriterTest {
         assertThat(rewritten.apply(15, "Asia/Tokyo")).isNotSameAs(rewritten.apply(15, "Asia/Tokyo"));
 
         for (int i = 0; i < 2 * IntrinsicCallSite.CALLS_BEFORE_SPECIALIZING; i++) {
-            rewritten.apply(15, "Asia/Tokyo");
-            rewritten.apply(13, "2024-02-29");
+            assertThat(rewritten.apply(15, "Asia/Tokyo")).hasToString("Asia/Tokyo");
+            assertThat(rewritten.apply(13, "2024-02-29")).isEqualTo("2024/02");
         }
 
         assertThat(rewritten.apply(15, "Asia/Tokyo")).isSameAs(rewritten.apply(15, "Asia/Tokyo"));
@@ -135,6 +141,28 @@ final class IntrinsicRewriterTest {
         }
 
         assertThat(loader.rewritten).hasSizeGreaterThan(20);
+    }
+
+    @Test
+    void noMethodBecomesTooLongToCompile() {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        writer.visit(Opcodes.V17, 0, "Long", null, "java/lang/Object", null);
+        MethodVisitor code = writer.visitMethod(Opcodes.ACC_STATIC, "run", "()V", null, null);
+        for (int i = 0; i < 1_000; i++) {
+            code.visitLdcInsn("UTC");
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, "java/time/ZoneId", "of", "(Ljava/lang/String;)Ljava/time/ZoneId;", false);
+            code.visitInsn(Opcodes.POP);
+        }
+        code.visitInsn(Opcodes.RETURN);
+        code.visitMaxs(0, 0);
+
+        ClassNode rewritten = new ClassNode();
+        new ClassReader(IntrinsicRewriter.rewrite(writer.toByteArray()).orElseThrow()).accept(rewritten, 0);
+
+        CodeSizeEvaluator size = new CodeSizeEvaluator(null);
+        rewritten.methods.get(0).accept(size);
+        assertThat(size.getMinSize()).isBetween(6_100, IntrinsicRewriter.MAX_COMPILED_BYTES);
     }
 
     @Test

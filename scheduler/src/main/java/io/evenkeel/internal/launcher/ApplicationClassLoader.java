@@ -1,5 +1,6 @@
 package io.evenkeel.internal.launcher;
 
+import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.config.ClassPathLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,8 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +48,13 @@ public final class ApplicationClassLoader extends URLClassLoader {
     private final Map<String, Path> files;
     private final List<Path> nativeDirectories;
     private final boolean addsIntrinsics;
+    private final Map<String, Optional<RewrittenJar>> jars = new ConcurrentHashMap<>();
 
     /**
      * @param places the program's jars and directories
      * @param files files that are resources with these names
      * @param nativeDirectories the directories of the program's native libraries
-     * @param addsIntrinsics whether its classes are {@linkplain RewrittenClass rewritten}
+     * @param addsIntrinsics whether its classes are {@linkplain RewrittenJar rewritten}
      * @param engine loads the shared classes
      */
     ApplicationClassLoader(
@@ -127,30 +131,47 @@ public final class ApplicationClassLoader extends URLClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        RewrittenClass rewritten =
-                addsIntrinsics ? RewrittenClass.find(name, this).orElse(null) : null;
-        if (rewritten == null || !joinsPackage(name, rewritten)) {
+        String path = name.replace('.', '/') + ".class";
+        RewrittenJar jar = addsIntrinsics ? jarOf(path).orElse(null) : null;
+        byte[] bytes = jar == null ? null : jar.rewrite(path).orElse(null);
+        if (jar == null || bytes == null || !joinsPackage(name, jar)) {
             return super.findClass(name);
         }
-        CodeSource source = new CodeSource(rewritten.source(), (CodeSigner[]) null);
-        return defineClass(name, rewritten.bytes(), 0, rewritten.bytes().length, source);
+        return defineClass(name, bytes, 0, bytes.length, new CodeSource(jar.location(), (CodeSigner[]) null));
     }
 
-    /** Defines the package of a class if it is new. Returns false if it may be sealed, which the superclass has to check. */
-    private boolean joinsPackage(String className, RewrittenClass rewritten) {
+    /** Returns the first jar with an entry, unless that is not rewritten or only a manifest lists it. */
+    private Optional<RewrittenJar> jarOf(String path) {
+        String entry = String.valueOf(super.findResource(path));
+        for (URL place : getURLs()) {
+            if (entry.startsWith("jar:" + place + "!/")) {
+                return jars.computeIfAbsent(place.toString(), unopened -> RewrittenJar.open(place));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Defines the package of a class if it is new. Returns false if another jar has sealed it. */
+    private boolean joinsPackage(String className, RewrittenJar jar) {
         String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
-        Manifest manifest = rewritten.manifest();
         Package known = getDefinedPackage(name);
-        if (name.isEmpty()) {
-            return true;
-        } else if (known != null) {
-            return !known.isSealed() && !rewritten.maySeal();
+        Manifest manifest = jar.manifest();
+        if (known != null || manifest == null || name.isEmpty()) {
+            return known == null || !known.isSealed();
         }
         try {
-            return manifest == null || definePackage(name, manifest, rewritten.source()) != null;
+            return !definePackage(name, manifest, jar.location()).isSealed();
         } catch (IllegalArgumentException e) {
-            return joinsPackage(className, rewritten); // another thread has just defined it
+            return joinsPackage(className, jar); // another thread has just defined it
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        Cleanup cleanup = new Cleanup();
+        cleanup.run(super::close);
+        jars.values().forEach(opened -> opened.ifPresent(jar -> cleanup.run(jar::close)));
+        cleanup.throwFailure();
     }
 
     private boolean isShared(String className) {

@@ -36,7 +36,7 @@ final class ApplicationJar {
      * Finds the main method.
      *
      * @param givenClass the main class; otherwise the jar's manifest names it
-     * @param addsIntrinsics whether its classes are {@linkplain RewrittenClass rewritten}
+     * @param addsIntrinsics whether its classes are {@linkplain RewrittenJar rewritten}
      * @throws LaunchException if the jar, the class or its main method is missing
      */
     static ApplicationJar open(ProgramClassPath classPath, Optional<String> givenClass, boolean addsIntrinsics) {
