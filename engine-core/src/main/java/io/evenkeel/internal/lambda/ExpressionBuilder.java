@@ -63,7 +63,7 @@ final class ExpressionBuilder {
     ExpressionBuilder(ExecutionPath path) {
         this.path = path;
         this.lookups = new ConstantLookups(path, this);
-        this.formats = new FormatCalls(path, this);
+        this.formats = new FormatCalls(this);
         this.regexes = new RegexCalls(path, this);
         this.enums = new EnumOperations(path, this);
     }

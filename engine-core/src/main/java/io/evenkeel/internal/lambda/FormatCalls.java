@@ -34,14 +34,12 @@ public final class FormatCalls {
     /** Plain text, or a conversion of the next argument. */
     private static final Pattern PIECE = Pattern.compile("[^%]+|%%|%[-#+ 0,(]*\\d{0,2}(\\.\\d{1,2})?[sSdfexX]");
 
-    private final ExecutionPath path;
     private final ExpressionBuilder expressions;
 
     /** The elements of the arrays for variable arguments. Any other use of such an array ends the path. */
     private final IdentityHashMap<Value, List<Value>> arrays = new IdentityHashMap<>();
 
-    FormatCalls(ExecutionPath path, ExpressionBuilder expressions) {
-        this.path = path;
+    FormatCalls(ExpressionBuilder expressions) {
         this.expressions = expressions;
     }
 

@@ -77,7 +77,7 @@ final class VectorizedStringsTest {
     void anyConstantPatternReplacesWithAnyConstantString() throws Exception {
         Pattern ids = Pattern.compile("/\\d+");
         Pattern anyCase = Pattern.compile("ab", Pattern.CASE_INSENSITIVE);
-        Pattern literal = Pattern.compile(".", Pattern.LITERAL);
+        Pattern literal = Pattern.compile("b.", Pattern.LITERAL);
         assertVectorizedUnlessFailing(
                 List.of("/a/12/b/3", "", "Ab.AB.ab", "é/7😀", "/1\n", "$1", "x"),
                 List.of(
