@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.Estimates.Estimate;
@@ -56,16 +57,17 @@ final class AddRuntimeFilter extends OptionalRule {
         return fixedNodes.rewriteOthers(
                 nodes,
                 (node, inputs) -> JoinDecisions.isShuffleJoin(node) && !produced(node)
-                        ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs))
+                        ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs, request))
                         : copies.withInputs(node, inputs));
     }
 
-    private PlanNode addFilter(ReduceNode join, List<PlanNode> exchanges) {
+    private PlanNode addFilter(ReduceNode join, List<PlanNode> exchanges, Request request) {
         JoinType type = JoinDecisions.shuffleJoinType(join).orElseThrow();
         int smaller = filteredBytes(join, 0) <= filteredBytes(join, 1) ? 0 : 1;
         int source = canSupplyKeys(join, type, smaller) ? smaller : 1 - smaller;
-        Optional<PlanNode> rewritten =
-                canSupplyKeys(join, type, source) ? addFilter(join, type, source, exchanges) : Optional.empty();
+        Optional<PlanNode> rewritten = canSupplyKeys(join, type, source)
+                ? addFilter(join, type, source, exchanges, request)
+                : Optional.empty();
         return rewritten.orElseGet(() -> copies.withInputs(join, exchanges));
     }
 
@@ -105,10 +107,15 @@ final class AddRuntimeFilter extends OptionalRule {
                         .equals(FunctionReads.of(right.key()).read(PartsRead.ALL));
     }
 
-    private Optional<PlanNode> addFilter(ReduceNode join, JoinType type, int source, List<PlanNode> exchanges) {
+    private Optional<PlanNode> addFilter(
+            ReduceNode join, JoinType type, int source, List<PlanNode> exchanges, Request request) {
         ExchangeNode target = (ExchangeNode) exchanges.get(1 - source);
+        // Any action may follow explain().
+        boolean allowsSubpartitions = !request.isExplain() && request.sight() != PartitionVisibility.NUMBERS;
         PlanNode hashes = copies.reduce(
-                join.callSite(), List.of(exchanges.get(source)), new ReduceOperator.KeyHashes(type, source));
+                join.callSite(),
+                List.of(exchanges.get(source)),
+                new ReduceOperator.KeyHashes(type, source, allowsSubpartitions));
         long bytes = estimate(join, 1 - source).fileBytes().orElseThrow();
         return context.filterByKeys(join.callSite(), copies.pairsOf(target), bytes, hashes)
                 .map(pairs -> {

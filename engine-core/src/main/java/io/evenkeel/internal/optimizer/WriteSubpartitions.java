@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -78,10 +80,18 @@ public final class WriteSubpartitions {
                         OptimizerSettings.MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
                 int count = sight == PartitionVisibility.NUMBERS || !gains(reduce, joinedInPlace.contains(reduce))
                         ? 1
-                        : Math.max(1, inAll / reduce.partitions());
+                        : decidedForOneSide(reduce).orElse(Math.max(1, inAll / reduce.partitions()));
                 reduce.exchanges().forEach(exchange -> decided.putIfAbsent(exchange.shuffle(), count));
             }
         }
+    }
+
+    /** The sides of an operator need equal counts, although they may be shuffled by different jobs. */
+    private Optional<Integer> decidedForOneSide(ReduceNode reduce) {
+        return reduce.exchanges().stream()
+                .map(exchange -> decided.get(exchange.shuffle()))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private static long fileBytes(List<PlanNode> nodes) {
@@ -99,6 +109,7 @@ public final class WriteSubpartitions {
         boolean hashesKeys = operator instanceof ReduceOperator.Aggregate
                 || operator instanceof ReduceOperator.AnyJoin
                 || (operator instanceof ReduceOperator.Pairs && isJoinedInPlace)
+                || (operator instanceof ReduceOperator.KeyHashes forJoin && forJoin.allowsSubpartitions())
                 || operator instanceof ReduceOperator.Group
                 || operator instanceof ReduceOperator.Cogroup
                 || operator instanceof ReduceOperator.Window;

@@ -390,8 +390,9 @@ public sealed interface ReduceOperator extends Serializable {
      * Emits the key hashes of one side of a join, batched in arrays; the join reads the same shuffle later.
      *
      * @param side 0 for the left side
+     * @param allowsSubpartitions whether the job of the join could divide the shuffle, which this one writes for it
      */
-    record KeyHashes(JoinType type, int side) implements ReduceOperator {
+    record KeyHashes(JoinType type, int side, boolean allowsSubpartitions) implements ReduceOperator {
         @Override
         public String describe() {
             return "read keys";

@@ -13,6 +13,8 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.sort.Ordering;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -191,6 +193,65 @@ final class SubpartitionsTest {
                     .isTrue();
             assertThat(joined.take(3)).hasSize(3); // leaks the unread subpartitions unless the join frees them
         }
+    }
+
+    /** The filtered side is shuffled by a job of its own, which reads fewer files than that of the join. */
+    @Test
+    void aJoinWithARuntimeFilterIsDividedUnlessItsPartitionsAreVisible() throws IOException {
+        Files.write(directory.resolve("few"), padded(17_000));
+        Files.write(directory.resolve("many"), padded(20_000));
+
+        long undivided = peakOfFilteredJoin(1, false);
+
+        assertThat(peakOfFilteredJoin(0, false)).isLessThan(undivided * 9 / 10);
+        assertThat(peakOfFilteredJoin(0, true)).isGreaterThan(undivided * 9 / 10);
+    }
+
+    /** Returns the most memory that a task of the join has held. */
+    private long peakOfFilteredJoin(int subpartitions, boolean arePartitionsVisible) {
+        try (TestCluster cluster = TestCluster.of(
+                1,
+                2,
+                directory,
+                "evenkeel.optimizer.subpartitions",
+                Integer.toString(subpartitions),
+                "evenkeel.join.keyFilter.minOtherFiles",
+                "1m",
+                "evenkeel.optimizer.excludedRules",
+                "BroadcastSmallSide")) {
+            SerializableFunction<String, Long> number = line -> Long.valueOf(line.trim());
+            Dataset<Long> joined = cluster.session()
+                    .textFile(directory.resolve("few").toString())
+                    .filter(line -> !line.endsWith("0"))
+                    .keyBy(number)
+                    .join(cluster.session()
+                            .textFile(directory.resolve("many").toString())
+                            .keyBy(number))
+                    .withPartitions(2)
+                    .map(row -> row.value().left().equals(row.value().right()) ? row.key() : -1);
+
+            List<Long> keys = new ArrayList<>();
+            (arePartitionsVisible ? joined.toLocalIterator() : joined.collect().iterator()).forEachRemaining(keys::add);
+
+            assertThat(keys.stream().sorted().toList())
+                    .isEqualTo(LongStream.range(0, 17_000)
+                            .filter(id -> id % 10 != 0)
+                            .boxed()
+                            .toList());
+            assertThat(cluster.events(EngineEvent.JobStarted.class))
+                    .anyMatch(job -> job.description().startsWith("build Bloom filter"));
+            return cluster.events(EngineEvent.TaskEnded.class)
+                    .map(EngineEvent.TaskEnded::metrics)
+                    .filter(metrics -> metrics.shuffleRecordsRead() > 0)
+                    .mapToLong(metrics -> metrics.peakExecutionBytes())
+                    .max()
+                    .orElseThrow();
+        }
+    }
+
+    /** Returns numbers in lines of 1 KB. */
+    private static List<String> padded(int count) {
+        return LongStream.range(0, count).mapToObj(id -> " ".repeat(1_020) + id).toList();
     }
 
     @Test
