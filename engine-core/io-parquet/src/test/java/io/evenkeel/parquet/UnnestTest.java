@@ -156,6 +156,7 @@ final class UnnestTest {
     }
 
     @Test
+    @SuppressWarnings("UnnecessaryStringBuilder") // it is the subject
     void anIterationMayFormatBuildAndMatchStrings() throws Exception {
         check(Line.class, true, order -> {
             String prefix = new StringBuilder().append(order.id()).append("/").toString();
