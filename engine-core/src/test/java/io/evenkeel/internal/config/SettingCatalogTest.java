@@ -51,6 +51,6 @@ final class SettingCatalogTest {
                 .extracting(Setting::key)
                 .isSorted()
                 .contains("evenkeel.z")
-                .hasSize(4);
+                .hasSize(new ApplicationSettingGroup().settings().size() + 1);
     }
 }
