@@ -7,6 +7,7 @@ import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
 import io.evenkeel.internal.optimizer.rule.RuleName;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,6 +42,7 @@ public final class WriteSubpartitions {
     private final int configured;
 
     private final Map<ShuffleId, Integer> decided = new HashMap<>();
+    private final Set<ShuffleId> dividedForFilters = new HashSet<>();
 
     private WriteSubpartitions(int configured) {
         this.configured = configured;
@@ -80,18 +81,22 @@ public final class WriteSubpartitions {
                         OptimizerSettings.MAX_SUBPARTITIONS, Math.max(bySize, (long) configured * reduce.partitions()));
                 int count = sight == PartitionVisibility.NUMBERS || !gains(reduce, joinedInPlace.contains(reduce))
                         ? 1
-                        : decidedForOneSide(reduce).orElse(Math.max(1, inAll / reduce.partitions()));
+                        : ofFilteringSide(reduce).orElse(Math.max(1, inAll / reduce.partitions()));
                 reduce.exchanges().forEach(exchange -> decided.putIfAbsent(exchange.shuffle(), count));
+                if (count > 1 && reduce.operator() instanceof ReduceOperator.KeyHashes) {
+                    dividedForFilters.add(reduce.exchanges().get(0).shuffle());
+                }
             }
         }
     }
 
-    /** The sides of an operator need equal counts, although they may be shuffled by different jobs. */
-    private Optional<Integer> decidedForOneSide(ReduceNode reduce) {
+    /** The sides of a join need equal counts, also if the job of its runtime filter has shuffled one. */
+    private Optional<Integer> ofFilteringSide(ReduceNode reduce) {
         return reduce.exchanges().stream()
-                .map(exchange -> decided.get(exchange.shuffle()))
-                .filter(Objects::nonNull)
-                .findFirst();
+                .map(ExchangeNode::shuffle)
+                .filter(dividedForFilters::contains)
+                .findFirst()
+                .map(this::count);
     }
 
     private static long fileBytes(List<PlanNode> nodes) {
@@ -132,5 +137,6 @@ public final class WriteSubpartitions {
     /** Forgets a shuffle that no plan references any more. */
     public void forget(ShuffleId shuffle) {
         decided.remove(shuffle);
+        dividedForFilters.remove(shuffle);
     }
 }
