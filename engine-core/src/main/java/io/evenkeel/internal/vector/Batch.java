@@ -322,11 +322,15 @@ public final class Batch {
 
     /** Returns the sum of the {@link #lengths}. */
     public long totalLength() {
-        int[] lengths = new int[size];
-        lengths(lengths);
-        long total = 0;
-        for (int length : lengths) {
-            total += length;
+        long total = (long) size * fixedLength();
+        for (Leaf leaf : leaves) {
+            if (leaf.column().longestValue() > 0) {
+                Dictionary dictionary = leaf.column().dictionary();
+                long[] ids = leaf.column().words(size);
+                for (int row = 0; row < size; row++) {
+                    total += dictionary.length((int) ids[row]);
+                }
+            }
         }
         return total;
     }
