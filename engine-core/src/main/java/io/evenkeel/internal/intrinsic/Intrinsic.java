@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The methods that have a {@link FastPath}. Each interprets a pattern or format anew in every call. */
+/** The methods that have a {@link FastPath}. Each repeats its work on a pattern or format in every call. */
 enum Intrinsic {
     SPLIT,
     MATCHES,
