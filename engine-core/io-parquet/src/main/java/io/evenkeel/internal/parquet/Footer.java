@@ -5,7 +5,6 @@ import io.evenkeel.internal.format.file.PathColumn;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,8 +91,7 @@ public record Footer(
 
     /** Reads the footer of an open file, possibly without statistics. */
     static Footer read(FilePiece file, SeekableInputStream in) {
-        Optional<Footer> flat = FlatFooter.read(file, in);
-        return flat.isPresent() ? flat.get() : withBounds(file);
+        return FooterParser.read(file, in).orElseGet(() -> withBounds(file));
     }
 
     static Footer withBounds(FilePiece file) {

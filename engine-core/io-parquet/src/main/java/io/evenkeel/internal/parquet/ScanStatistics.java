@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows of a file that a filter rejects by the statistics of row groups and pages. It reads them as {@link
- * FlatFooter} does, because the library's reader takes long to load. Only bounds in the order of the column's type are used, and
+ * FooterParser} does, because the library's reader takes long to load. Only bounds in the order of the column's type are used, and
  * anything unreadable rules nothing out. Confined to one thread.
  */
 final class ScanStatistics {
@@ -147,7 +147,7 @@ final class ScanStatistics {
         if (!ColumnBounds.areOrdered(column.reading().projection(), footer.createdBy())) {
             return null;
         }
-        ThriftStruct all = metadata == null ? FlatFooter.struct(footer.file(), file) : metadata;
+        ThriftStruct all = metadata == null ? FooterParser.struct(footer.file(), file) : metadata;
         metadata = all;
         int index = footer.rowGroups().get(group).getColumns().indexOf(column.chunk());
         return all.has(COLUMN_ORDERS)
@@ -200,8 +200,8 @@ final class ScanStatistics {
 
     /** Reads an index, whose length is the field after its offset. */
     private ThriftStruct index(ThriftStruct chunk, int field) throws IOException {
-        FlatSchema.requireUsual(chunk.count(field + 1) < footer.file().size());
-        return ThriftStruct.read(FlatFooter.bytes(file, chunk.number(field), chunk.count(field + 1)));
+        SchemaParser.requireUsual(chunk.count(field + 1) < footer.file().size());
+        return ThriftStruct.read(FooterParser.bytes(file, chunk.number(field), chunk.count(field + 1)));
     }
 
     private static ValueRange range(

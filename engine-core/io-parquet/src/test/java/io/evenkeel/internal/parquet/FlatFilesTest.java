@@ -32,8 +32,6 @@ import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ParquetProperties.WriterVersion;
 import org.apache.parquet.column.values.rle.RunLengthBitPackingHybridEncoder;
 import org.apache.parquet.example.data.Group;
-import org.apache.parquet.hadoop.metadata.BlockMetaData;
-import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.jspecify.annotations.Nullable;
@@ -168,26 +166,8 @@ class FlatFilesTest {
             Path file = write(seed, 2400, seed % 2 == 0);
             assertThat(GroupFile.read(file, Flat.class)).isEqualTo(byLibrary(file, Flat.class));
             assertThat(GroupFile.read(file, Marked.class)).isEqualTo(byLibrary(file, Marked.class));
-
-            FilePiece piece = InputListing.list(file.toString()).get(0);
-            try (SeekableInputStream in = new PieceInput(piece).newStream()) {
-                assertThat(said(FlatFooter.read(piece, in).orElseThrow())).isEqualTo(said(Footer.withBounds(piece)));
-            }
+            ParsedFooters.assertLikeLibrary(file);
         });
-    }
-
-    private static List<Object> said(Footer footer) {
-        List<Object> all = new ArrayList<>(List.of(ColumnReading.shown(footer.columns()), footer.words()));
-        footer.columns().getFields().forEach(column -> all.add(ColumnReading.shown(column)));
-        for (BlockMetaData group : footer.rowGroups()) {
-            group.getColumns()
-                    .forEach(chunk -> all.add(List.of(
-                            group.getRowCount(),
-                            chunk.getStartingPos(),
-                            chunk.getTotalSize(),
-                            footer.withoutNulls().contains(chunk))));
-        }
-        return all;
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.parquet.column.ParquetProperties.WriterVersion;
 import org.apache.parquet.crypto.ColumnEncryptionProperties;
@@ -56,6 +57,7 @@ class RandomFilesTest {
     @Test
     @Tag("scaled")
     void whatOthersWriteIsReadAsItIs() throws Exception {
+        AtomicInteger nestedFooters = new AtomicInteger();
         Seeds.each("RandomFilesTest#whatOthersWriteIsReadAsItIs", Scale.of(40, FILES), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<RandomColumn> columns = new ArrayList<>();
@@ -93,7 +95,12 @@ class RandomFilesTest {
                     .as("%s", type)
                     .isEqualTo(
                             expected.stream().map(RandomFilesTest::comparable).toList());
+            if (ParsedFooters.compareIfParsed(file)
+                    && !type.getFields().stream().allMatch(Type::isPrimitive)) {
+                nestedFooters.incrementAndGet();
+            }
         });
+        assertThat(nestedFooters).as("nested footers that were parsed").hasPositiveValue();
     }
 
     private static void chooseOptions(SplittableRandom random, ExampleParquetWriter.Builder options) {

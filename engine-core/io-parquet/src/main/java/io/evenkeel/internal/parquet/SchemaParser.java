@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -19,9 +20,10 @@ import org.apache.parquet.schema.OriginalType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
+import org.jspecify.annotations.Nullable;
 
-/** Parses the schema of a {@link FlatFooter}, and throws on anything unusual. Stateless. */
-final class FlatSchema {
+/** Parses the schema for a {@link FooterParser}, and throws on anything unusual. Confined to one thread. */
+final class SchemaParser {
 
     /** Fields of SchemaElement in parquet.thrift. */
     private static final int TYPE = 1;
@@ -30,15 +32,17 @@ final class FlatSchema {
     private static final int REPETITION = 3;
     private static final int NAME = 4;
     private static final int CHILDREN = 5;
-    private static final int OLD_MEANING = 6;
+    private static final int CONVERTED_TYPE = 6;
     private static final int SCALE = 7;
     private static final int PRECISION = 8;
     private static final int ID = 9;
-    private static final int MEANING = 10;
+    private static final int LOGICAL_TYPE = 10;
 
     /** Fields of LogicalType. */
     private static final int STRING = 1;
 
+    private static final int MAP = 2;
+    private static final int LIST = 3;
     private static final int DECIMAL = 5;
     private static final int DATE = 6;
     private static final int TIME = 7;
@@ -58,23 +62,59 @@ final class FlatSchema {
             PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY);
 
     private static final List<Type.Repetition> REPETITIONS =
-            List.of(Type.Repetition.REQUIRED, Type.Repetition.OPTIONAL);
+            List.of(Type.Repetition.REQUIRED, Type.Repetition.OPTIONAL, Type.Repetition.REPEATED);
     private static final List<TimeUnit> UNITS = List.of(TimeUnit.MILLIS, TimeUnit.MICROS, TimeUnit.NANOS);
 
-    private FlatSchema() {}
+    /** Deeper schemas are left to the library. */
+    private static final int MAX_DEPTH = 64;
 
-    /** Parses the schema list in a field, whose first element is the root. */
+    private final ThriftStruct footer;
+    private final int field;
+    private int next;
+
+    private SchemaParser(ThriftStruct footer, int field) {
+        this.footer = footer;
+        this.field = field;
+    }
+
+    /** Parses the schema list in a field. It has the root and then all other nodes, each before its children. */
     static MessageType of(ThriftStruct footer, int field) {
-        ThriftStruct row = footer.structAt(field, 0);
-        requireUsual(row.count(CHILDREN) == footer.size(field) - 1);
-        List<Type> columns = new ArrayList<>();
+        SchemaParser parser = new SchemaParser(footer, field);
+        ThriftStruct root = parser.nextElement();
+        List<Type> columns = parser.children(root, 0);
+        requireUsual(parser.next == footer.size(field));
+        return new MessageType(root.text(NAME), columns);
+    }
+
+    private ThriftStruct nextElement() {
+        return footer.structAt(field, next++);
+    }
+
+    private List<Type> children(ThriftStruct parent, int depth) {
+        requireUsual(depth < MAX_DEPTH);
+        List<Type> children = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        for (int i = 1; i < footer.size(field); i++) {
-            PrimitiveType column = column(footer.structAt(field, i));
-            requireUsual(names.add(column.getName()));
-            columns.add(column);
+        for (int i = 0; i < parent.count(CHILDREN); i++) {
+            ThriftStruct element = nextElement();
+            Type child = element.has(TYPE) ? column(element) : group(element, children(element, depth + 1));
+            requireUsual(names.add(child.getName()));
+            children.add(child);
         }
-        return new MessageType(row.text(NAME), columns);
+        return children;
+    }
+
+    /** Parses a struct, a list or a map. */
+    @SuppressWarnings("deprecation") // the only public constructor with an annotation
+    private static GroupType group(ThriftStruct element, List<Type> fields) {
+        LogicalTypeAnnotation annotation = annotation(element);
+        OriginalType kind = annotation == null ? null : annotation.toOriginalType();
+        requireUsual(!fields.isEmpty()
+                && (annotation == null
+                        || kind == OriginalType.LIST
+                        || kind == OriginalType.MAP
+                        || kind == OriginalType.MAP_KEY_VALUE));
+        GroupType group = new GroupType(REPETITIONS.get(element.count(REPETITION)), element.text(NAME), kind, fields);
+        return element.has(ID) ? group.withId(element.count(ID)) : group;
     }
 
     static void requireUsual(boolean isUsual) {
@@ -91,38 +131,48 @@ final class FlatSchema {
         PrimitiveType bare =
                 new PrimitiveType(REPETITIONS.get(element.count(REPETITION)), physical, length, element.text(NAME));
         PrimitiveType column = element.has(ID) ? bare.withId(element.count(ID)) : bare;
-        if (!element.has(MEANING) && !element.has(OLD_MEANING)) {
+        LogicalTypeAnnotation annotation = annotation(element);
+        if (annotation == null) {
             return column;
         }
-        LogicalTypeAnnotation meaning = element.has(MEANING) ? meaning(element.struct(MEANING)) : oldMeaning(element);
-        requireUsual(
-                fits(meaning, physical, length) && (!element.has(OLD_MEANING) || agree(meaning, oldMeaning(element))));
-        return column.withLogicalTypeAnnotation(meaning);
+        requireUsual(fits(annotation, physical, length));
+        return column.withLogicalTypeAnnotation(annotation);
     }
 
-    private static boolean fits(LogicalTypeAnnotation meaning, PrimitiveTypeName physical, int length) {
+    private static @Nullable LogicalTypeAnnotation annotation(ThriftStruct element) {
+        if (!element.has(LOGICAL_TYPE)) {
+            return element.has(CONVERTED_TYPE) ? convertedType(element) : null;
+        }
+        LogicalTypeAnnotation annotation = logicalType(element.struct(LOGICAL_TYPE));
+        requireUsual(!element.has(CONVERTED_TYPE) || agree(annotation, convertedType(element)));
+        return annotation;
+    }
+
+    private static boolean fits(LogicalTypeAnnotation annotation, PrimitiveTypeName physical, int length) {
         int bits = physical == PrimitiveTypeName.INT32
                 ? Integer.SIZE
                 : physical == PrimitiveTypeName.INT64 ? Long.SIZE : 0;
         int fixedBytes = physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY ? length : 0;
-        if (meaning instanceof DecimalLogicalTypeAnnotation decimal) {
+        if (annotation instanceof DecimalLogicalTypeAnnotation decimal) {
             double digits = (bits + 8.0 * fixedBytes - 1) * Math.log10(2);
             return decimal.getPrecision() >= Math.max(1, decimal.getScale()) && decimal.getPrecision() <= digits;
-        } else if (meaning instanceof IntLogicalTypeAnnotation whole) {
+        } else if (annotation instanceof IntLogicalTypeAnnotation whole) {
             return bits == Math.max(Integer.SIZE, whole.getBitWidth());
-        } else if (meaning instanceof TimeLogicalTypeAnnotation time) {
+        } else if (annotation instanceof TimeLogicalTypeAnnotation time) {
             return bits == (time.getUnit() == TimeUnit.MILLIS ? Integer.SIZE : Long.SIZE);
         }
-        return (meaning instanceof StringLogicalTypeAnnotation && physical == PrimitiveTypeName.BINARY)
-                || (meaning instanceof DateLogicalTypeAnnotation && bits == Integer.SIZE)
-                || (meaning instanceof TimestampLogicalTypeAnnotation && bits == Long.SIZE)
-                || (meaning instanceof UUIDLogicalTypeAnnotation && fixedBytes == 2 * Long.BYTES);
+        return (annotation instanceof StringLogicalTypeAnnotation && physical == PrimitiveTypeName.BINARY)
+                || (annotation instanceof DateLogicalTypeAnnotation && bits == Integer.SIZE)
+                || (annotation instanceof TimestampLogicalTypeAnnotation && bits == Long.SIZE)
+                || (annotation instanceof UUIDLogicalTypeAnnotation && fixedBytes == 2 * Long.BYTES);
     }
 
-    private static LogicalTypeAnnotation meaning(ThriftStruct union) {
+    private static LogicalTypeAnnotation logicalType(ThriftStruct union) {
         ThriftStruct of = union.struct(union.choice());
         return switch (union.choice()) {
             case STRING -> LogicalTypeAnnotation.stringType();
+            case MAP -> LogicalTypeAnnotation.mapType();
+            case LIST -> LogicalTypeAnnotation.listType();
             case DECIMAL -> LogicalTypeAnnotation.decimalType(of.count(1), of.count(2));
             case DATE -> LogicalTypeAnnotation.dateType();
             case TIME ->
@@ -137,18 +187,18 @@ final class FlatSchema {
         };
     }
 
-    @SuppressWarnings("deprecation") // files have the old meanings still, and some no others
-    private static LogicalTypeAnnotation oldMeaning(ThriftStruct element) {
-        ConvertedType old = ConvertedType.findByValue(element.count(OLD_MEANING));
+    @SuppressWarnings("deprecation") // some files have only converted types
+    private static LogicalTypeAnnotation convertedType(ThriftStruct element) {
+        ConvertedType old = ConvertedType.findByValue(element.count(CONVERTED_TYPE));
         return old == ConvertedType.DECIMAL
                 ? LogicalTypeAnnotation.decimalType(element.count(SCALE), element.count(PRECISION))
                 : LogicalTypeAnnotation.fromOriginalType(OriginalType.valueOf(String.valueOf(old)), null);
     }
 
     @SuppressWarnings("deprecation") // legacy annotations don't distinguish times with a zone
-    private static boolean agree(LogicalTypeAnnotation meaning, LogicalTypeAnnotation old) {
+    private static boolean agree(LogicalTypeAnnotation annotation, LogicalTypeAnnotation old) {
         return old instanceof DecimalLogicalTypeAnnotation
-                ? old.equals(meaning)
-                : meaning.toOriginalType() == old.toOriginalType();
+                ? old.equals(annotation)
+                : annotation.toOriginalType() == old.toOriginalType();
     }
 }

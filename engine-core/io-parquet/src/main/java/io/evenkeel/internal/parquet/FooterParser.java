@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
@@ -17,17 +18,16 @@ import org.apache.parquet.hadoop.metadata.ColumnPath;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.MessageType;
-import org.apache.parquet.schema.PrimitiveType;
 
 /**
- * Parses the common kind of footer, with a flat schema and no encryption, because the library's reader loads a thousand
+ * Parses the common kind of footer, without encryption, because the library's reader loads a thousand
  * classes on first use. Unusual or corrupt footers and min/max statistics are left to the library. Stateless.
  *
  * <pre>
  * file:  ..., footer, its length in 4 bytes, "PAR1"
  * </pre>
  */
-final class FlatFooter {
+final class FooterParser {
 
     private static final int TAIL_BYTES = 8;
     private static final int MAGIC = 'P' | 'A' << 8 | 'R' << 16 | '1' << 24;
@@ -69,7 +69,7 @@ final class FlatFooter {
     /** Fields of Statistics. */
     private static final int NULLS = 3;
 
-    private FlatFooter() {}
+    private FooterParser() {}
 
     /** Returns the footer without statistics, or empty if the library must read it. */
     static Optional<Footer> read(FilePiece file, SeekableInputStream in) {
@@ -80,18 +80,18 @@ final class FlatFooter {
         }
     }
 
-    /** Reads the FileMetaData of a file of any schema. Throws an unchecked exception if it is unusual. */
+    /** Reads the FileMetaData of a file. Throws an unchecked exception if it is unusual. */
     static ThriftStruct struct(FilePiece file, SeekableInputStream in) throws IOException {
         PageBytes tail = bytes(in, file.size() - TAIL_BYTES, TAIL_BYTES);
         int length = tail.readInt(Integer.BYTES);
-        FlatSchema.requireUsual(tail.readInt(Integer.BYTES) == MAGIC);
+        SchemaParser.requireUsual(tail.readInt(Integer.BYTES) == MAGIC);
         ThriftStruct footer = ThriftStruct.read(bytes(in, file.size() - TAIL_BYTES - length, length));
-        FlatSchema.requireUsual(!footer.has(ENCRYPTION));
+        SchemaParser.requireUsual(!footer.has(ENCRYPTION));
         return footer;
     }
 
     static PageBytes bytes(SeekableInputStream in, long start, int length) throws IOException {
-        FlatSchema.requireUsual(start >= Integer.BYTES && length > 0);
+        SchemaParser.requireUsual(start >= Integer.BYTES && length > 0);
         byte[] bytes = new byte[length + Slices.SLACK];
         in.seek(start);
         in.readFully(bytes, 0, length);
@@ -99,18 +99,18 @@ final class FlatFooter {
     }
 
     private static Footer footer(FilePiece file, ThriftStruct footer) {
-        MessageType columns = FlatSchema.of(footer, SCHEMA);
+        MessageType columns = SchemaParser.of(footer, SCHEMA);
+        List<ColumnDescriptor> leaves = columns.getColumns();
         List<BlockMetaData> groups = new ArrayList<>();
         Set<ColumnChunkMetaData> withoutNulls = new HashSet<>();
         for (int i = 0; i < footer.size(ROW_GROUPS); i++) {
             ThriftStruct group = footer.structAt(ROW_GROUPS, i);
-            FlatSchema.requireUsual(group.size(CHUNKS) == columns.getFieldCount());
+            SchemaParser.requireUsual(group.size(CHUNKS) == leaves.size());
             BlockMetaData block = new BlockMetaData();
             block.setRowCount(group.number(ROWS));
-            for (int column = 0; column < columns.getFieldCount(); column++) {
+            for (int column = 0; column < leaves.size(); column++) {
                 ThriftStruct written = group.structAt(CHUNKS, column);
-                ColumnChunkMetaData chunk =
-                        chunk(written, columns.getType(column).asPrimitiveType());
+                ColumnChunkMetaData chunk = chunk(written, leaves.get(column));
                 block.addColumn(chunk);
                 if (hasNoNulls(written.struct(DETAILS))) {
                     withoutNulls.add(chunk);
@@ -142,14 +142,16 @@ final class FlatFooter {
                 && details.struct(STATISTICS).number(NULLS) == 0;
     }
 
-    private static ColumnChunkMetaData chunk(ThriftStruct chunk, PrimitiveType column) {
+    private static ColumnChunkMetaData chunk(ThriftStruct chunk, ColumnDescriptor column) {
         ThriftStruct details = chunk.struct(DETAILS);
-        FlatSchema.requireUsual(!chunk.has(OTHER_FILE)
-                && details.size(PATH) == 1
-                && details.textAt(PATH, 0).equals(column.getName()));
+        String[] path = column.getPath();
+        SchemaParser.requireUsual(!chunk.has(OTHER_FILE) && details.size(PATH) == path.length);
+        for (int i = 0; i < path.length; i++) {
+            SchemaParser.requireUsual(details.textAt(PATH, i).equals(path[i]));
+        }
         return ColumnChunkMetaData.get(
-                ColumnPath.get(column.getName()),
-                column,
+                ColumnPath.get(path),
+                column.getPrimitiveType(),
                 CompressionCodecName.fromParquet(CompressionCodec.findByValue(details.count(CODEC))),
                 null,
                 Set.of(),
