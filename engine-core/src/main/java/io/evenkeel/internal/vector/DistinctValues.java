@@ -161,6 +161,14 @@ public final class DistinctValues {
         return count;
     }
 
+    /** Adds the entries of another dictionary that are new, and returns their ids here, valid until the next call. */
+    long[] addAll(Dictionary from, long[] ids, int count) {
+        forgetMissing();
+        long[] into = translated.open(count);
+        index.lookUp(from, ids, count, true, into);
+        return into;
+    }
+
     /** Returns the id here of one entry of another dictionary, and adds the entry if it is new. */
     public int add(Dictionary from, int id) {
         forgetMissing();

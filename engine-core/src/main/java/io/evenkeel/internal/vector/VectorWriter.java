@@ -34,6 +34,9 @@ public final class VectorWriter {
 
     private static final int MAX_DICTIONARY_BYTES = 1 << 28;
 
+    /** Bounds the buffer for strings that are looked up together, which is not accounted for. */
+    private static final int MAX_STAGED_BYTES = 1 << 16;
+
     /** Memory is not reused if it is more than this multiple of what the last batch needed. */
     private static final int MAX_SLACK = 3;
 
@@ -64,6 +67,9 @@ public final class VectorWriter {
 
     /** The index of the shared dictionary; null if values are not looked up. */
     private @Nullable DistinctValues index;
+
+    /** The strings that are being looked up together. */
+    private final Vector staged = new Vector();
 
     private @Nullable List<?> lastList;
     private boolean isShared;
@@ -260,6 +266,25 @@ public final class VectorWriter {
     public boolean setUtf8(int row, int count, byte[] bytes, int[] starts, int[] lengths, long total) {
         return hasRoom(total)
                 && dictionary.addUtf8(bytes, starts, lengths, count, (int) total, vector.open(row + count), row);
+    }
+
+    /**
+     * Adds strings of {@code total} bytes to the shared dictionary. Unlike single strings, their cache misses overlap.
+     *
+     * @return their ids, valid until the next call; null if the caller has to set them one by one
+     */
+    public long @Nullable [] internUtf8(int count, byte[] bytes, int[] starts, int[] lengths, long total) {
+        if (index == null || total > MAX_STAGED_BYTES || !hasRoom(total)) {
+            return null;
+        }
+        Dictionary strings = staged.dictionary() == Dictionary.EMPTY
+                ? Dictionary.flat(codec, count, (int) total)
+                : staged.dictionary().recycle();
+        staged.use(strings);
+        long[] ids = staged.open(count);
+        return strings.addUtf8(bytes, starts, lengths, count, (int) total, ids, 0)
+                ? index.addAll(strings, ids, count)
+                : null;
     }
 
     /** Sets a row in a flat column of lists to the elements of child vectors from the end of the previous list up to a position. */

@@ -227,6 +227,9 @@ final class ColumnFiller {
         spread(numbers, present, rows, dictionary.starts().length);
         pick(numbers, wanted < rows ? wanted : 0);
         int bound = dictionary.starts().length + (present < rows ? 1 : 0);
+        if (reading.words() == null) {
+            convertedEntries.addStrings(numbers, wanted, dictionary, into);
+        }
         return convertedEntries.write(numbers, wanted, bound, into, from);
     }
 

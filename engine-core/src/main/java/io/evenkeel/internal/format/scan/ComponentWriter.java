@@ -181,6 +181,11 @@ public final class ComponentWriter {
                         row, count, slices.bytes(), slices.starts(), slices.lengths(), slices.length(0, count));
     }
 
+    /** Returns the ids of the strings in the first slices, until the next call; null if they have to be set one by one. */
+    long @Nullable [] internUtf8(Slices slices, int count) {
+        return value.internUtf8(count, slices.bytes(), slices.starts(), slices.lengths(), slices.length(0, count));
+    }
+
     /** Returns whether the values are stored as the words of a logical type. */
     boolean isLogical() {
         return logical != null;

@@ -31,7 +31,15 @@ public final class NumberedValues {
         int lookUp(long[] entries, int bound, long[] into, int at, int count);
     }
 
+    /** Strings are looked up in groups of this size. */
+    private static final int GROUP = 1 << 8;
+
     private final Converter converter;
+
+    /** The numbers and bytes of a group of new strings. */
+    private final int[] newNumbers = new int[GROUP];
+
+    private final Slices newStrings = new Slices(GROUP);
 
     /** The words by vector and number, and the dictionary in which they are valid. */
     private long[][] words = {};
@@ -71,6 +79,42 @@ public final class NumberedValues {
             Arrays.fill(vectors[i].open(at + count), at, at + rows, words[i][converted]);
         }
         return rows;
+    }
+
+    /**
+     * Converts the new strings of some rows together, which is faster than {@link #write} does it one by one. It does nothing
+     * for other types, and leaves invalid and very long strings to that method.
+     *
+     * @param entries the bytes of each number. One more number may stand for null.
+     */
+    public void addStrings(int[] numbers, int count, Slices entries, ComponentWriter into) {
+        if (!into.isString() || into.isFlat() || into.vectors().length != 1) {
+            return;
+        }
+        int bound = entries.starts().length;
+        prepare(into.dictionary(), 1, bound + 1);
+        newStrings.pointInto(entries.bytes());
+        long[] known = words[0];
+        for (int row = 0; row < count && firstUnknown < bound; ) {
+            int size = 0;
+            for (; row < count && size < GROUP; row++) {
+                int number = numbers[row];
+                if (known[number] == UNKNOWN && number < bound) {
+                    newStrings.starts()[size] = entries.starts()[number];
+                    newStrings.lengths()[size] = entries.lengths()[number];
+                    newNumbers[size++] = number;
+                }
+            }
+            long[] ids = size == 0 ? null : into.internUtf8(newStrings, size);
+            if (ids == null) {
+                return;
+            }
+            for (int i = 0; i < size; i++) {
+                known[newNumbers[i]] = ids[i];
+            }
+            converted = converted < 0 ? newNumbers[0] : converted;
+            skipKnown();
+        }
     }
 
     /**
@@ -121,6 +165,10 @@ public final class NumberedValues {
                 varying.set(i);
             }
         }
+        skipKnown();
+    }
+
+    private void skipKnown() {
         while (firstUnknown < words[0].length && words[0][firstUnknown] != UNKNOWN) {
             firstUnknown++;
         }

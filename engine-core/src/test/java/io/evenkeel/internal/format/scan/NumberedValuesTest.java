@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.testing.Seeds;
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -80,5 +85,63 @@ final class NumberedValuesTest {
             }
         });
         assertThat(lookedUp).isPositive();
+    }
+
+    record Name(@Nullable String text) {}
+
+    @Test
+    void newStringsAreConvertedTogether() {
+        Seeds.each("NumberedValuesTest#newStringsAreConvertedTogether", 20, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            ScanBatch batch = ScanBatch.of(Name.class).orElseThrow();
+            for (int dictionary = 0; dictionary < 3; dictionary++) {
+                List<byte[]> strings = Stream.generate(
+                                () -> "aé語".substring(random.nextInt(4)).repeat(random.nextInt(9))
+                                        + (random.nextBoolean() ? "" : random.nextInt(500)))
+                        .limit(600)
+                        .map(text -> text.getBytes(StandardCharsets.UTF_8))
+                        .collect(Collectors.toCollection(ArrayList::new));
+                assertThat(writeStrings(strings, random, batch)).isEmpty();
+                strings.set(0, new byte[] {'a', (byte) 0xC3});
+                assertThat(writeStrings(strings, random, batch)).contains(0);
+            }
+        });
+    }
+
+    /** Writes and checks a batch that starts with entry 0. Returns the entries that were converted singly. */
+    private List<Integer> writeStrings(List<byte[]> strings, SplittableRandom random, ScanBatch batch) {
+        Slices slices = new Slices(strings.size());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (int id = 0; id < strings.size(); id++) {
+            slices.starts()[id] = bytes.size();
+            slices.lengths()[id] = strings.get(id).length;
+            bytes.writeBytes(strings.get(id));
+        }
+        slices.pointInto(Arrays.copyOf(bytes.toByteArray(), bytes.size() + Slices.SLACK));
+        IntFunction<Name> name =
+                id -> new Name(id == strings.size() ? null : new String(strings.get(id), StandardCharsets.UTF_8));
+        List<Integer> single = new ArrayList<>();
+        NumberedValues values = new NumberedValues((row, into, position) -> {
+            single.add(numbers[row]);
+            into.set(position, name.apply(numbers[row]).text());
+            return true;
+        });
+        List<Name> expected = new ArrayList<>();
+        while (batch.room() > 0) {
+            int count = Math.min(batch.room(), 1 + random.nextInt(Slices.MAX_ROWS));
+            for (int row = 0; row < count; row++) {
+                numbers[row] = expected.isEmpty() ? 0 : random.nextInt(strings.size() + 1);
+                expected.add(name.apply(numbers[row]));
+            }
+            values.addStrings(numbers, count, slices, batch.column(0));
+            assertThat(values.write(numbers, count, strings.size() + 1, batch.column(0), batch.size()))
+                    .isEqualTo(count);
+            batch.added(count);
+        }
+        ColumnRows rows = batch.rows();
+        assertThat(IntStream.range(0, rows.size()).mapToObj(rows::row).toList()).isEqualTo(expected);
+        batch.clear();
+        single.removeIf(id -> id == strings.size());
+        return single;
     }
 }
