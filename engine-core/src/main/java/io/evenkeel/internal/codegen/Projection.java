@@ -150,7 +150,9 @@ final class Projection {
         if (isKnown && (isNewBean(value) || (value instanceof Value.Choice choice && isRecord(choice)))) {
             return computedParts(value.type());
         }
-        boolean mayBeNull = value instanceof Value.Choice;
+        // A null in a column without a flag ends the computation for the whole task.
+        boolean mayBeNull =
+                value instanceof Value.Choice || (value instanceof Value.Computed && value.type() == declared);
         Class<?> known = mayBeNull ? value.type() : Primitives.unbox(value.type());
         return new Column(COMPUTED, isKnown ? known : declared);
     }

@@ -86,6 +86,11 @@ final class VectorizedAggregatesTest {
     void aSumOfNullsDoesNotBecomeZero() throws Exception {
         assertThat(isVectorized(
                         FieldAggregators.sumLong(value -> value == 7 ? null : value), 1, sum -> new Count((Long) sum)))
-                .isFalse();
+                .isTrue();
+        assertThat(isVectorized(
+                        FieldAggregators.average(value -> value == 7 ? null : value),
+                        1,
+                        mean -> new Real((Double) mean)))
+                .isTrue();
     }
 }
