@@ -195,7 +195,8 @@ public final class RecordColumns {
 
     /** Returns the letters and digits of a name, case-folded. */
     public static String key(String name) {
-        String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
+        boolean isAscii = name.chars().allMatch(letter -> letter < 0x80); // spares loading the Unicode tables
+        String composed = isAscii ? name : Normalizer.normalize(name, Normalizer.Form.NFC);
         return composed.codePoints()
                 .filter(letter -> Character.isUnicodeIdentifierPart(letter)
                         && !Character.isIdentifierIgnorable(letter)

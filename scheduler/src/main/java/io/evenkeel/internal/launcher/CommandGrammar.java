@@ -28,6 +28,8 @@ final class CommandGrammar {
     static final String LIST = "--list";
     static final String MARKDOWN = "--markdown";
 
+    private static final String NO_GROOVY = "picocli.disable.closures";
+
     private CommandGrammar() {}
 
     /**
@@ -71,6 +73,18 @@ final class CommandGrammar {
      * of the engine, so another thread may run it.
      */
     static void preload() {
+        // The search for Groovy would wait until all jars are open. The program may have a picocli of its own.
+        boolean wasSet = System.getProperties().putIfAbsent(NO_GROOVY, "true") != null;
+        try {
+            parseSample();
+        } finally {
+            if (!wasSet) {
+                System.clearProperty(NO_GROOVY);
+            }
+        }
+    }
+
+    private static void parseSample() {
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         CommandSpec spec = CommandSpec.create()
                 .addOption(OptionSpec.builder(LIST).build())
