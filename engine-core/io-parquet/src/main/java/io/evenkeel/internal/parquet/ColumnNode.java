@@ -21,7 +21,7 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one component from its column chunks: a single value, a constant of the file, or a nested row or list of such. Lists in lists are not supported. Confined to one thread.
+ * Reads one component from its column chunks: a single value, a constant of the file, or a nested row or list of such. The elements of a list may have lists, but not be lists. Confined to one thread.
  */
 final class ColumnNode {
     private final ColumnReading reading;
@@ -29,7 +29,9 @@ final class ColumnNode {
     /** The type of the property, or of the elements if it stands for those of a list. */
     private final ValueType type;
 
-    private final boolean isInList;
+    /** The number of lists around it. */
+    private final int depth;
+
     private final @Nullable ColumnNode elements;
     private @Nullable ListSlots slots;
     private final List<ColumnNode> children = new ArrayList<>();
@@ -51,7 +53,7 @@ final class ColumnNode {
     record Flag(ComponentWriter row, int level) {}
 
     ColumnNode(ColumnReading reading, Property property) {
-        this(reading, property, property.type(), List.of(), 0, false);
+        this(reading, property, property.type(), List.of(), 0, 0);
     }
 
     private ColumnNode(
@@ -60,19 +62,19 @@ final class ColumnNode {
             ValueType type,
             List<String> parentPath,
             int parentLevel,
-            boolean isInList) {
+            int depth) {
         this.reading = reading;
         this.property = property;
         this.type = type;
         this.parentLevel = parentLevel;
-        this.isInList = isInList;
+        this.depth = depth;
         boolean isStored = !(reading instanceof FixedReading);
         this.path = isStored ? below(parentPath, reading.projection()) : parentPath;
         this.level = parentLevel + (isStored && reading.projection().isRepetition(Type.Repetition.OPTIONAL) ? 1 : 0);
         if (reading instanceof GroupReading group) {
             for (Property inner : propertiesOf(type)) {
                 children.add(
-                        new ColumnNode(group.parts().get(children.size()), inner, inner.type(), path, level, isInList));
+                        new ColumnNode(group.parts().get(children.size()), inner, inner.type(), path, level, depth));
             }
         }
         this.elements = reading instanceof ListReading list
@@ -82,7 +84,7 @@ final class ColumnNode {
                         elementOf(type),
                         list.isWrapped() ? below(path, list.projection().getType(0)) : path,
                         level + 1,
-                        true)
+                        depth + 1)
                 : null;
     }
 
@@ -111,7 +113,7 @@ final class ColumnNode {
             ColumnReading reading, ValueType type, boolean isConverted, ComponentWriter column, boolean isInList) {
         ListWriter list = column.list();
         if (reading instanceof ListReading stored && list != null) {
-            return !isInList
+            return !(isConverted && isInList)
                     && !(stored.element() instanceof FixedReading)
                     && supports(stored.element(), elementOf(type), false, list.elements(), true);
         } else if (reading instanceof GroupReading group && column.isNested()) {
@@ -191,7 +193,7 @@ final class ColumnNode {
 
     /** Returns whether it is a single value that is declared as another type than it is stored as, such as a {@code Date}. */
     boolean isConverted() {
-        return !isInList && property.mapping().isConvertedInVectors();
+        return depth == 0 && property.mapping().isConvertedInVectors();
     }
 
     ColumnReading reading() {
@@ -236,7 +238,7 @@ final class ColumnNode {
     }
 
     private PageValues newValues(Supplier<ChunkPages> pages) {
-        return new PageValues(((ScalarReading) reading).projection(), level, isInList, pages.get());
+        return new PageValues(((ScalarReading) reading).projection(), level, depth, pages.get());
     }
 
     private ColumnChunkMetaData plainChunk() {
@@ -246,8 +248,11 @@ final class ColumnNode {
         return chunk();
     }
 
-    /** Returns the single values below it that are stored, given that it has no lists. */
+    /** Returns the single values below it that are stored. */
     private Stream<ColumnNode> stored() {
+        if (elements != null) {
+            return elements.stored();
+        }
         return reading instanceof ScalarReading
                 ? Stream.of(this)
                 : children.stream().flatMap(ColumnNode::stored);
@@ -258,7 +263,7 @@ final class ColumnNode {
             ColumnNode leaf = child.stored()
                     .min(Comparator.comparingLong(each -> each.plainChunk().getTotalUncompressedSize()))
                     .orElseThrow();
-            slots = new ListSlots(leaf.newValues(pages), leaf.level, level + 1);
+            slots = new ListSlots(leaf.newValues(pages), leaf.level, depth + 1, level + 1);
             slots.begin(leaf.chunk());
             isOpen = true;
         }

@@ -8,11 +8,15 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 
 /**
  * Finds the lists of rows from the levels of one column in them. A <em>slot</em> is a pair of levels: an element, or a list that is
- * null or empty. All columns of a list without inner lists have the same slots. Confined to one thread.
+ * null or empty. All columns of a list have the same slots, apart from those that continue an inner list, which are not counted.
+ * The "rows" of an inner list are the slots of the list around it. Confined to one thread.
  */
 final class ListSlots {
     private final PageValues pages;
     private final int maxLevel;
+
+    /** The repetition level of the elements after a list's first: 1, plus the number of lists around it. */
+    private final int depth;
 
     /** The definition level from which a slot is an element. */
     private final int elementLevel;
@@ -34,12 +38,13 @@ final class ListSlots {
 
     private long firstSlot;
     private int count;
-    private final int[] firstLevels = new int[Batch.MAX_ROWS];
-    private final int[] ends = new int[Batch.MAX_ROWS];
+    private int[] firstLevels = new int[Batch.MAX_ROWS];
+    private int[] ends = new int[Batch.MAX_ROWS];
 
-    ListSlots(PageValues pages, int maxLevel, int elementLevel) {
+    ListSlots(PageValues pages, int maxLevel, int depth, int elementLevel) {
         this.pages = pages;
         this.maxLevel = maxLevel;
+        this.depth = depth;
         this.elementLevel = elementLevel;
     }
 
@@ -54,6 +59,10 @@ final class ListSlots {
     /** Finds the elements of some rows, which must come after those that were read, and returns them for a position in the child. */
     RowSpan read(RowSpan rows, int at) {
         count = 0;
+        if (ends.length < rows.size()) {
+            ends = new int[rows.size()];
+            firstLevels = new int[rows.size()];
+        }
         for (int index = 0; index < rows.size(); index++) {
             try {
                 while (row < rows.row(index)) {
@@ -70,19 +79,20 @@ final class ListSlots {
 
     /** Consumes the slots of a row, and returns the level of the first. */
     private int readRow(boolean keepsElements) throws IOException {
-        if (!hasSlot() || repetitions[next] != 0) {
+        if (!hasSlot() || repetitions[next] >= depth) {
             throw pages.damaged("has lists that do not match the rows");
         }
         int first = levels[next];
         do {
-            if (keepsElements && levels[next] >= elementLevel) {
+            boolean isSlot = repetitions[next] <= depth;
+            if (keepsElements && isSlot && levels[next] >= elementLevel) {
                 firstSlot = count == 0 ? slot : firstSlot;
                 elements = count < elements.length ? elements : Arrays.copyOf(elements, 2 * count);
                 elements[count++] = Math.toIntExact(slot - firstSlot);
             }
-            slot++;
+            slot += isSlot ? 1 : 0;
             next++;
-        } while (hasSlot() && repetitions[next] != 0);
+        } while (hasSlot() && repetitions[next] >= depth);
         row++;
         return first;
     }

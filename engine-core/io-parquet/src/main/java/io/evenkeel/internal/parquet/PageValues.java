@@ -47,7 +47,7 @@ final class PageValues {
     /** The definition level of a value that is not null. */
     private final int maxLevel;
 
-    private final boolean isRepeated;
+    private final int repetitionBits;
 
     private final ChunkPages pages;
     private final PlainPages plain = new PlainPages();
@@ -69,9 +69,9 @@ final class PageValues {
     private PageBytes values = PageBytes.empty();
     private boolean hasDeltaSlices;
 
-    /** @param isRepeated whether the column is in a list, so that its "rows" are elements, and lists that are null or empty */
-    PageValues(PrimitiveType column, int maxLevel, boolean isRepeated, ChunkPages pages) {
-        this.isRepeated = isRepeated;
+    /** @param depth the number of lists around the column. If it has any, its "rows" are elements, and lists that are null or empty. */
+    PageValues(PrimitiveType column, int maxLevel, int depth, ChunkPages pages) {
+        this.repetitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(depth);
         this.column = column;
         this.physical = column.getPrimitiveTypeName();
         this.maxLevel = maxLevel;
@@ -162,12 +162,12 @@ final class PageValues {
             throw damaged("has more values than the footer declares");
         } else if (left > 0 && page.kind() == ChunkPages.DATA) {
             PageBytes in = pages.decompress(compressed, page.uncompressedBytes());
-            repetitions = isRepeated ? openLevels(header.count(REPETITION_ENCODING), 1, in) : null;
+            repetitions = repetitionBits > 0 ? openLevels(header.count(REPETITION_ENCODING), repetitionBits, in) : null;
             levels = maxLevel > 0 ? openLevels(header.count(LEVEL_ENCODING), levelBits(), in) : null;
             openValues(header.count(ENCODING), in);
         } else if (left > 0) {
             int start = compressed.position();
-            repetitions = new NumberRuns(compressed.part(header.count(V2_REPETITION_BYTES)), 1);
+            repetitions = new NumberRuns(compressed.part(header.count(V2_REPETITION_BYTES)), repetitionBits);
             PageBytes ofLevels = compressed.part(header.count(V2_LEVEL_BYTES));
             levels = maxLevel > 0 ? new NumberRuns(ofLevels, levelBits()) : null;
             boolean isPacked = !header.has(V2_IS_PACKED) || header.isTrue(V2_IS_PACKED);
@@ -266,7 +266,7 @@ final class PageValues {
         return rows - absent;
     }
 
-    /** Stores 0 for each taken row of a list column that starts a list, and 1 for the others. */
+    /** Stores the repetition level of each taken row of a list column: the depth of the list that it continues, or 0. */
     void repetitions(int[] into, int rows) {
         Objects.requireNonNull(repetitions).read(into, rows);
     }
