@@ -57,7 +57,7 @@ final class ExecutionPath {
     final Findings findings;
     private final ComparisonCalls comparisons = new ComparisonCalls(this);
 
-    private final StreamFolds streams = new StreamFolds(this);
+    final StreamFolds streams = new StreamFolds(this);
     final LoopFolds loops = new LoopFolds(this);
     final UnrolledLoops unrolled = new UnrolledLoops(this);
 
@@ -138,7 +138,7 @@ final class ExecutionPath {
     @Nullable
     Value call(Method method, List<Value> arguments) {
         Value known = comparisons.call(method, arguments);
-        if (known == null && tracksObjects() && ClassFiles.isJdk(method.getDeclaringClass())) {
+        if (known == null && expressions != null && ClassFiles.isJdk(method.getDeclaringClass())) {
             known = loops.call(method, arguments);
             known = known != null ? known : streams.call(method, arguments);
         }
@@ -148,11 +148,21 @@ final class ExecutionPath {
     }
 
     /**
-     * Returns whether it follows the fields of local objects, and local iterators and streams. In a traversal, they could
+     * Returns whether it follows the fields of local objects. In a traversal, they could
      * carry state from one element to the next.
      */
     boolean tracksObjects() {
         return expressions != null && (traversal == null || traversal.isOfNothing());
+    }
+
+    /**
+     * Returns the class of the elements if a value is a scanned list that is not null, and can be folded; otherwise null. A
+     * traversal folds only the lists of its element, since it would go through one of the row again for each element.
+     */
+    @Nullable
+    Class<?> foldedElementType(Value list) {
+        Class<?> elements = tracksObjects() || ListTraversal.isInElement(list) ? findings.elementType(list) : null;
+        return elements == null || findings.isNullable(list) ? null : elements;
     }
 
     /** Returns whether the static initialiser of a class has run on this path. Only a trace can ask for that. */

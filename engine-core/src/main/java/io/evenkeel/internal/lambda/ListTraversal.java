@@ -11,11 +11,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collector;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +45,12 @@ final class ListTraversal {
 
     private static final Input POSITION = ELEMENT.part(PartsRead.VALUE, int.class);
 
-    /** Stand for the one iterator, the one list of results of a loop or a stream, and the collector of a list. */
+    /** Stand for the one iterator, and the one list of results of a loop or a stream. */
     private static final Value ITERATOR = new Container(Iterator.class, Special.UNSET, null);
 
     private static final Value RESULTS = new Container(ArrayList.class, Special.UNSET, null);
     private static final Value COLLECTED = new Container(List.class, Special.UNSET, null);
     private static final Value SPLIT_LIST = new Container(List.class, Special.NULL, null);
-    private static final Value TO_LIST = new Value.Callbacks(Collector.class, List.of());
 
     /** An iteration may read this many parts of a string after its first. */
     private static final int MAX_SPAN = 64;
@@ -164,6 +163,11 @@ final class ListTraversal {
                 List.of(
                         new Value.Constant(result == null ? 0 : 1, int.class),
                         result == null ? Special.UNREAD : result));
+    }
+
+    /** Returns whether a value is the element of a list, or a part of it. */
+    static boolean isInElement(Value value) {
+        return value instanceof Input input && Collections.indexOfSubList(input.path(), LISTED.path()) == 0;
     }
 
     boolean isOfNothing() {
@@ -382,7 +386,6 @@ final class ListTraversal {
     private @Nullable Value ofFactory(Method method, List<Value> arguments) {
         boolean takesArray = List.of(method.getParameterTypes()).equals(List.of(Object[].class));
         return switch (ExpressionBuilder.nameOf(method)) {
-            case "Collectors.toList" -> TO_LIST;
             case "Collections.emptyList" -> new Value.Captured(List.of());
             case "Arrays.asList", "List.of", "Collections.singletonList" ->
                 !takesArray
@@ -453,7 +456,8 @@ final class ListTraversal {
                             ? current
                             : null;
             return newStream();
-        } else if (!hasResults && (name.equals("toList") || (name.equals("collect") && argument.equals(TO_LIST)))) {
+        } else if (!hasResults
+                && (name.equals("toList") || (name.equals("collect") && path.streams.isListCollector(argument)))) {
             state = State.DONE;
             added = current;
             return COLLECTED;

@@ -47,8 +47,7 @@ final class LoopFolds {
     Value call(Method method, List<Value> arguments) {
         if (!method.getName().equals("iterator")
                 || arguments.size() != 1
-                || path.findings.elementType(arguments.get(0)) == null
-                || path.findings.isNullable(arguments.get(0))) {
+                || path.foldedElementType(arguments.get(0)) == null) {
             return null;
         }
         Value iterator = new Value.Container(Iterator.class, Special.NULL, null);

@@ -58,12 +58,16 @@ final class StreamFolds {
         };
     }
 
+    /** Returns whether a value is the result of {@code Collectors.toList()}. */
+    boolean isListCollector(Value value) {
+        ElementCollector collector = collectors.get(value);
+        return collector != null && collector.terminal() == Terminal.COLLECT_TO_LIST;
+    }
+
     /** Returns the result of an operation on a scanned list that is not null; null for any other value. */
     private @Nullable Value onList(Value list, Function<Pipeline, @Nullable Value> operation) {
-        Class<?> elements = path.findings.elementType(list);
-        return elements == null || path.findings.isNullable(list)
-                ? null
-                : operation.apply(new Pipeline((Input) list, elements));
+        Class<?> elements = path.foldedElementType(list);
+        return elements == null ? null : operation.apply(new Pipeline((Input) list, elements));
     }
 
     private @Nullable Value join(Value delimiter, Value list) {
