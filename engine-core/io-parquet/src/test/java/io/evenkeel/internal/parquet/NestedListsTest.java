@@ -109,7 +109,8 @@ final class NestedListsTest {
                                         shipment.boxes(),
                                         NestedListsTest::writeBox))
                                 .toList(),
-                        options -> options.withWriterVersion(WriterVersion.values()[random.nextInt(2)])
+                        options -> options.withWriterVersion(
+                                        random.nextBoolean() ? WriterVersion.PARQUET_1_0 : WriterVersion.PARQUET_2_0)
                                 .withDictionaryEncoding(random.nextBoolean())
                                 .withPageRowCountLimit(1 + random.nextInt(300))
                                 .withRowGroupRowCountLimit(600 + random.nextInt(2_000)));
