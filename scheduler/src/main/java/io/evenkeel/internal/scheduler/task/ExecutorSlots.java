@@ -4,6 +4,7 @@ import io.evenkeel.id.ExecutorId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -100,12 +101,21 @@ final class ExecutorSlots {
         free--;
     }
 
-    /** Releases a slot; has no effect if the executor is gone. */
-    void giveBack(ExecutorId executor) {
+    /** Takes all free slots of an executor, and returns their number. */
+    int takeAll(ExecutorId executor) {
+        Slots slots = Objects.requireNonNull(living.get(executor));
+        int taken = slots.free;
+        slots.free = 0;
+        free -= taken;
+        return taken;
+    }
+
+    /** Releases slots; has no effect if the executor is gone. */
+    void giveBack(ExecutorId executor, int count) {
         Slots slots = living.get(executor);
-        if (slots != null && slots.free < slots.all) {
-            slots.free++;
-            free++;
+        if (slots != null) {
+            slots.free += count;
+            free += count;
         }
     }
 

@@ -15,25 +15,26 @@ final class RunningAttempt {
     private final Task task;
     private final JobId job;
     private final ExecutorId executor;
-    private final boolean borrowed;
+    private final int slots;
     private final Map<ShuffleId, List<MapStatus>> inputs;
     private final int cut;
     private final long startMillis;
     private boolean cancelled;
+    private boolean hasSharedExecutor;
 
     RunningAttempt(
             TaskAttemptId id,
             Task task,
             JobId job,
             ExecutorId executor,
-            boolean borrowed,
+            int slots,
             Map<ShuffleId, List<MapStatus>> inputs,
             long startMillis) {
         this.id = id;
         this.task = task;
         this.job = job;
         this.executor = executor;
-        this.borrowed = borrowed;
+        this.slots = slots;
         this.inputs = inputs;
         this.cut = task.set().stage().reading().cut();
         this.startMillis = startMillis;
@@ -66,7 +67,21 @@ final class RunningAttempt {
 
     /** Returns whether it runs in the slot of an attempt that waits. */
     boolean isBorrowed() {
-        return borrowed;
+        return slots == 0;
+    }
+
+    /** Returns the number of slots that it occupies. */
+    int slots() {
+        return slots;
+    }
+
+    /** Returns whether another attempt has run on its executor at the same time. */
+    boolean hasSharedExecutor() {
+        return hasSharedExecutor;
+    }
+
+    void shareExecutor() {
+        hasSharedExecutor = true;
     }
 
     long startMillis() {

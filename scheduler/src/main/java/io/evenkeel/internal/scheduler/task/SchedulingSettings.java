@@ -58,7 +58,8 @@ public record SchedulingSettings(
                     Integer.MAX_VALUE,
                     "Number of failures of one task that fail its job. In local[N] the default is 1, and"
                             + " local[N,F] sets it to F. Lost shuffle files do not count. After a disk or database"
-                            + " failure, or the loss of its executor, a task is attempted at least 4 times.")
+                            + " failure, or the loss of its executor, a task is attempted at least 4 times. A task"
+                            + " that runs out of memory beside others gets at least one more attempt, alone.")
             .withAliases("spark.task.maxFailures");
 
     public static final Setting<Integer> MAX_CONSECUTIVE_STAGE_ATTEMPTS = Setting.integer(

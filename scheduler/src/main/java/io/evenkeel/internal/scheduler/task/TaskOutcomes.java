@@ -169,6 +169,10 @@ final class TaskOutcomes {
         });
     }
 
+    /**
+     * A task that ran out of memory beside others is retried alone, whatever the limit of failures. One that had all of
+     * the memory is only retried if there is another executor.
+     */
     private void failed(RunningAttempt run, TaskFailure failure) {
         if (failure instanceof TaskFailure.FetchFailure fetch) {
             fetchFailed(run, fetch);
@@ -182,9 +186,14 @@ final class TaskOutcomes {
                     ? run.task().countMishap(run.executor())
                     : run.task().countFailure(run.executor());
             int most = isMishap ? Math.max(MOST_MISHAPS, settings.maxTaskFailures()) : settings.maxTaskFailures();
-            if (!failed.retryable() || (failed.code() == ErrorCode.OUT_OF_MEMORY && cannotHelp(run, failures))) {
-                dag.failJobsThatNeed(
-                        run.stage(), failed.code(), place(run) + ": " + failed.message(), Optional.of(run.id()));
+            boolean isOutOfMemory = failed.code() == ErrorCode.OUT_OF_MEMORY;
+            boolean wasExclusive = run.set().isExclusive(run.task());
+            if (isOutOfMemory && run.hasSharedExecutor() && !wasExclusive) {
+                run.set().makeExclusive(run.task());
+            } else if (!failed.retryable() || (isOutOfMemory && executors.areAll(Set.of(run.executor())))) {
+                String alone = wasExclusive && !run.hasSharedExecutor() ? ", which ran no other task" : "";
+                String message = place(run) + alone + ": " + failed.message();
+                dag.failJobsThatNeed(run.stage(), failed.code(), message, Optional.of(run.id()));
             } else if (failures >= most) {
                 String times = failures == 1
                         ? ""
@@ -194,14 +203,6 @@ final class TaskOutcomes {
                 dag.failJobsThatNeed(run.stage(), failed.code(), message, Optional.of(run.id()));
             }
         }
-    }
-
-    /**
-     * Returns whether a retry would run out of memory again: there is no other executor, and either no other task there
-     * could have held the memory, or the task has run out before.
-     */
-    private boolean cannotHelp(RunningAttempt run, int failures) {
-        return executors.areAll(Set.of(run.executor())) && (failures > 1 || executors.isIdle(run.executor()));
     }
 
     private static String place(RunningAttempt run) {

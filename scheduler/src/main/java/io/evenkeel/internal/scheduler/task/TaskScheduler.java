@@ -21,7 +21,10 @@ import java.util.Set;
 
 /**
  * Assigns tasks to free slots, in the order of jobs. An attempt that waits lends its slot to a job that has no running
- * task, since that job may be what it waits for. Confined to the scheduler's thread.
+ * task, since that job may be what it waits for.
+ *
+ * <p>A task that is to run alone comes before all others. It reserves the slots of one executor as they become free, and
+ * starts when it has them all. Confined to the scheduler's thread.
  */
 final class TaskScheduler {
 
@@ -64,15 +67,39 @@ final class TaskScheduler {
 
     /** Fills free slots: stage by stage in the order given, or, where pools share them, in turns. */
     void launch(Map<StageState, JobId> stages) {
+        Map<ExecutorId, Integer> reserved = new HashMap<>();
+        stages.forEach((stage, job) -> launchExclusive(stage, job, reserved));
         if (settings.pools().isFair() && stages.size() > 1) {
             launchInTurns(stages);
         }
         stages.forEach(this::launch);
+        reserved.forEach(executors::giveBack);
+    }
+
+    /** Gives each task that is to run alone an idle executor, or else reserves the free slots of the least busy one. */
+    private void launchExclusive(StageState stage, JobId job, Map<ExecutorId, Integer> reserved) {
+        TaskSet set = stage.active();
+        if (set == null) {
+            return;
+        }
+        for (Task task : set.pendingExclusive()) {
+            if (isLaunchable(task) && tracker.areComplete(stage.spec().inputs())) {
+                executors.choose(excluded(), Set.of()).ifPresent(executor -> {
+                    if (executors.isIdle(executor)) {
+                        launch(job, task, executor, executors.takeAll(executor), false);
+                    } else {
+                        reserved.put(executor, executors.takeAll(executor));
+                    }
+                });
+            }
+        }
     }
 
     private void launch(StageState stage, JobId job) {
         TaskSet set = stage.active();
-        if (set != null && executors.free() == 0 && !waiting.isEmpty()) {
+        if (set != null
+                && !waiting.isEmpty()
+                && (executors.free() == 0 || !set.pendingExclusive().isEmpty())) {
             borrow(set, job);
         }
         if (set != null
@@ -176,7 +203,7 @@ final class TaskScheduler {
 
     /** Returns whether a task can be launched and is not in a locality wait. */
     private boolean goesAnywhere(Task task) {
-        if (!isLaunchable(task)) {
+        if (!fitsOneSlot(task)) {
             return false;
         } else if (settings.placeWaitMillis() == 0
                 || executors.count() < 2
@@ -196,12 +223,12 @@ final class TaskScheduler {
         if (executors.count() < 2 || set.stage().reading().reads().isAdapted()) {
             return;
         }
-        for (Task task : set.pending(MOST_LOOKED_AT, this::isLaunchable)) {
+        for (Task task : set.pending(MOST_LOOKED_AT, this::fitsOneSlot)) {
             Set<ExecutorId> holders = task.holders(places);
             if (!holders.isEmpty()) {
                 executors.chooseOf(holders, task.failedOn(), excluded()).ifPresent(near -> {
                     executors.take(near);
-                    launch(job, task, near, false, false);
+                    launch(job, task, near, 1, false);
                 });
                 if (executors.free() == 0) {
                     return;
@@ -227,8 +254,12 @@ final class TaskScheduler {
                 running.values().stream().filter(RunningAttempt::isBorrowed).count();
         if (lenders.size() > borrowed) {
             ExecutorId executor = lenders.get(0).executor();
-            set.pending(1, this::isLaunchable).forEach(task -> launch(job, task, executor, true, false));
+            set.pending(1, this::isLaunchable).forEach(task -> launch(job, task, executor, 0, false));
         }
+    }
+
+    private boolean fitsOneSlot(Task task) {
+        return isLaunchable(task) && !task.set().isExclusive(task);
     }
 
     /** Returns false while an attempt holds the right to commit the task's partition. */
@@ -246,17 +277,28 @@ final class TaskScheduler {
         Optional<ExecutorId> chosen = executors.choose(notThese, task.failedOn());
         if (chosen.isPresent()) {
             executors.take(chosen.get());
-            launch(job, task, chosen.get(), false, speculative);
+            launch(job, task, chosen.get(), 1, speculative);
         }
     }
 
-    private void launch(JobId job, Task task, ExecutorId executor, boolean borrowed, boolean speculative) {
+    private void launch(JobId job, Task task, ExecutorId executor, int slots, boolean speculative) {
         Map<ShuffleId, List<MapStatus>> inputs = task.set().inputs(tracker);
-        RunningAttempt run = new RunningAttempt(task.nextAttempt(), task, job, executor, borrowed, inputs, nowMillis);
+        RunningAttempt run = new RunningAttempt(task.nextAttempt(), task, job, executor, slots, inputs, nowMillis);
+        noteSharing(run);
         running.put(run.id(), run);
         task.set().started(run);
         Optional<TaskReadSpec> slice = task.set().stage().reading().reads().slice(task.partition());
         decisions.add(new Decision.LaunchTask(job, run.id(), executor, speculative, slice, inputs));
+    }
+
+    /** Marks a new attempt and those on its executor, if there are any, as having shared it. */
+    private void noteSharing(RunningAttempt run) {
+        for (RunningAttempt other : running.values()) {
+            if (other.executor().equals(run.executor())) {
+                other.shareExecutor();
+                run.shareExecutor();
+            }
+        }
     }
 
     /** Ends an attempt, unless it has ended before. */
@@ -266,9 +308,7 @@ final class TaskScheduler {
             return Optional.empty();
         }
         running.remove(attempt);
-        if (!run.isBorrowed()) {
-            executors.giveBack(executor);
-        }
+        executors.giveBack(executor, run.slots());
         run.set().ended(run);
         return Optional.of(run);
     }

@@ -29,6 +29,10 @@ final class TaskSet {
     private final Map<PartitionIndex, Task> tasks = new LinkedHashMap<>();
     private final Set<Task> pending = new LinkedHashSet<>();
     private final Set<Task> slow = new LinkedHashSet<>();
+
+    /** The tasks that get all slots of an executor, and thereby all of its memory. */
+    private final Set<Task> exclusive = new LinkedHashSet<>();
+
     private final List<Long> durations = new ArrayList<>();
     private Map<ShuffleId, List<MapStatus>> inputs = Map.of();
     private int running;
@@ -86,6 +90,22 @@ final class TaskSet {
             }
         }
         return false;
+    }
+
+    /** Lets the further attempts of a task run alone on their executor. */
+    void makeExclusive(Task task) {
+        exclusive.add(task);
+    }
+
+    boolean isExclusive(Task task) {
+        return exclusive.contains(task);
+    }
+
+    /** Returns a snapshot of the pending tasks that are to run alone. */
+    List<Task> pendingExclusive() {
+        return exclusive.isEmpty()
+                ? List.of()
+                : exclusive.stream().filter(pending::contains).toList();
     }
 
     /** Returns a snapshot of the tasks that should get a speculative copy. */
@@ -171,6 +191,7 @@ final class TaskSet {
         double threshold = Math.max(SLOW_FROM_MILLIS, settings.speculationMultiplier() * median);
         for (Task task : tasks.values()) {
             if (!task.isDone()
+                    && !isExclusive(task)
                     && task.running().size() == 1
                     && nowMillis - task.running().get(0).startMillis() > threshold) {
                 slow.add(task);

@@ -22,6 +22,7 @@ final class JobEndings {
     private final int maxAttempts;
     private final Set<JobId> cancelled = new LinkedHashSet<>();
     private final Set<StageId> fatal = new LinkedHashSet<>();
+    private final Set<StageId> outOfMemory = new LinkedHashSet<>();
     private final Map<String, Integer> failures = new LinkedHashMap<>();
     private final Set<StageId> exhausted = new LinkedHashSet<>();
     private final Map<StageId, Integer> fetchFailures = new LinkedHashMap<>();
@@ -41,6 +42,9 @@ final class JobEndings {
             } else if (task.failure() instanceof TaskFailure.Failed failed) {
                 if (!failed.retryable()) {
                     fatal.add(stage);
+                }
+                if (failed.code() == ErrorCode.OUT_OF_MEMORY) {
+                    outOfMemory.add(stage);
                 }
                 if (failures.merge(partitionOf(task.attempt()), 1, Integer::sum) >= maxFailures) {
                     exhausted.add(stage);
@@ -69,6 +73,8 @@ final class JobEndings {
             justified = cancelled.contains(graph.job());
         } else if (failed.code() == ErrorCode.INPUT_UNREADABLE) {
             justified = stages.stream().anyMatch(fatal::contains);
+        } else if (failed.code() == ErrorCode.OUT_OF_MEMORY) {
+            justified = stages.stream().anyMatch(outOfMemory::contains);
         } else if (failed.code() == ErrorCode.JOB_FAILED) {
             justified = stages.stream().anyMatch(exhausted::contains);
         } else {

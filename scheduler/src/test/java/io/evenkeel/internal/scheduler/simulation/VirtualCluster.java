@@ -213,7 +213,8 @@ final class VirtualCluster {
             fail(executor, attempt, new TaskFailure.Failed(ErrorCode.INPUT_UNREADABLE, false, "bad input", ""));
         } else if (chance < weather.fatal() + weather.failure()) {
             tally.add("task failed");
-            fail(executor, attempt, new TaskFailure.Failed(ErrorCode.JOB_FAILED, true, "bad luck", ""));
+            ErrorCode code = attempt.partition().value() % 3 == 0 ? ErrorCode.OUT_OF_MEMORY : ErrorCode.JOB_FAILED;
+            fail(executor, attempt, new TaskFailure.Failed(code, true, "bad luck", ""));
         } else if (workload.isMapStage(attempt.stage())) {
             StageSpec stage = workload.shuffle(new ShuffleId(attempt.stage().value()));
             writeMapOutput(executor, attempt, stage, rows, slots);

@@ -3,10 +3,14 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.internal.task.ExecutorSize;
+import io.evenkeel.record.Pair;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +52,39 @@ class HeapShortageTest {
             assertThat(cluster.events(EngineEvent.TaskEnded.class)
                             .filter(ended -> ended.problem().isPresent()))
                     .hasSize(1);
+        }
+    }
+
+    /** The first reducer holds the state of its key until the second has failed for lack of memory. */
+    @Test
+    void twoStatesThatDoNotFitTogetherAreBuiltInTurn(@TempDir Path directory) {
+        Switch failed = new Switch("a state had no memory beside another");
+        ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(450));
+        try (TestCluster cluster =
+                TestCluster.of(size, directory, "evenkeel.task.maxFailures", "1", "evenkeel.memory.fraction", "0.16")) {
+            cluster.session().addListener(event -> {
+                if (event instanceof EngineEvent.TaskEnded ended
+                        && ended.problem().isPresent()) {
+                    failed.open();
+                }
+            });
+
+            List<Integer> lengths = cluster.session()
+                    .range(0, 64)
+                    .repartition(32)
+                    .mapToPair(id -> Pair.of(id % 2, "x".repeat(1 << 17)))
+                    .reduceByKey(String::concat)
+                    .withPartitions(2)
+                    .map(row -> {
+                        failed.await();
+                        return row.value().length();
+                    })
+                    .collect();
+
+            assertThat(lengths).containsExactly(32 << 17, 32 << 17);
+            assertThat(cluster.events(EngineEvent.TaskEnded.class).flatMap(ended -> ended.problem().stream()))
+                    .isNotEmpty()
+                    .allSatisfy(problem -> assertThat(problem.toString()).contains("of execution memory"));
         }
     }
 
