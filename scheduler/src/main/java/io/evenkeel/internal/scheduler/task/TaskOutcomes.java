@@ -170,8 +170,8 @@ final class TaskOutcomes {
     }
 
     /**
-     * A task that ran out of memory beside others is retried alone, whatever the limit of failures. One that had all of
-     * the memory is only retried if there is another executor.
+     * A task that ran out of memory beside others is retried alone, with the limit of mishaps, since a retry may have to
+     * share its executor too. One that had all of the memory is only retried if there is another executor.
      */
     private void failed(RunningAttempt run, TaskFailure failure) {
         if (failure instanceof TaskFailure.FetchFailure fetch) {
@@ -187,11 +187,11 @@ final class TaskOutcomes {
                     : run.task().countFailure(run.executor());
             int most = isMishap ? Math.max(MOST_MISHAPS, settings.maxTaskFailures()) : settings.maxTaskFailures();
             boolean isOutOfMemory = failed.code() == ErrorCode.OUT_OF_MEMORY;
-            boolean wasExclusive = run.set().isExclusive(run.task());
-            if (isOutOfMemory && run.hasSharedExecutor() && !wasExclusive) {
+            if (isOutOfMemory && run.hasSharedExecutor() && failures < Math.max(MOST_MISHAPS, most)) {
                 run.set().makeExclusive(run.task());
             } else if (!failed.retryable() || (isOutOfMemory && executors.areAll(Set.of(run.executor())))) {
-                String alone = wasExclusive && !run.hasSharedExecutor() ? ", which ran no other task" : "";
+                boolean wasAlone = run.set().isExclusive(run.task()) && !run.hasSharedExecutor();
+                String alone = wasAlone ? ", which ran no other task" : "";
                 String message = place(run) + alone + ": " + failed.message();
                 dag.failJobsThatNeed(run.stage(), failed.code(), message, Optional.of(run.id()));
             } else if (failures >= most) {

@@ -24,12 +24,16 @@ import java.util.Set;
  * task, since that job may be what it waits for.
  *
  * <p>A task that is to run alone comes before all others. It reserves the slots of one executor as they become free, and
- * starts when it has them all. Confined to the scheduler's thread.
+ * starts when it has them all. If all running attempts wait for a long time, possibly for this task, it borrows a slot
+ * instead. Confined to the scheduler's thread.
  */
 final class TaskScheduler {
 
     /** The number of pending tasks whose preferred locations are checked. */
     private static final int MOST_LOOKED_AT = 1000;
+
+    /** The number of consecutive reports that all running attempts wait, four per second, which suggests a deadlock. */
+    static final int STALLED_REPORTS = 40;
 
     private final ExecutorSlots executors;
     private final MapOutputTracker tracker;
@@ -43,6 +47,7 @@ final class TaskScheduler {
 
     private final FailingExecutors failing;
     private Set<TaskAttemptId> waiting = Set.of();
+    private int reportsOfAllWaiting;
     private long nowMillis;
 
     TaskScheduler(
@@ -85,21 +90,27 @@ final class TaskScheduler {
         for (Task task : set.pendingExclusive()) {
             if (isLaunchable(task) && tracker.areComplete(stage.spec().inputs())) {
                 executors.choose(excluded(), Set.of()).ifPresent(executor -> {
-                    if (executors.isIdle(executor)) {
+                    if (executors.isIdle(executor) && !hasBorrower(executor)) {
                         launch(job, task, executor, executors.takeAll(executor), false);
                     } else {
                         reserved.put(executor, executors.takeAll(executor));
                     }
                 });
+                if (reportsOfAllWaiting >= STALLED_REPORTS && task.running().isEmpty()) {
+                    lender().ifPresent(executor -> launch(job, task, executor, 0, false));
+                }
             }
         }
     }
 
+    private boolean hasBorrower(ExecutorId executor) {
+        return running.values().stream()
+                .anyMatch(run -> run.isBorrowed() && run.executor().equals(executor));
+    }
+
     private void launch(StageState stage, JobId job) {
         TaskSet set = stage.active();
-        if (set != null
-                && !waiting.isEmpty()
-                && (executors.free() == 0 || !set.pendingExclusive().isEmpty())) {
+        if (set != null && executors.free() == 0 && !waiting.isEmpty()) {
             borrow(set, job);
         }
         if (set != null
@@ -240,6 +251,7 @@ final class TaskScheduler {
     /** Records which attempts wait. */
     void lend(Set<TaskAttemptId> attempts) {
         waiting = attempts;
+        reportsOfAllWaiting = attempts.containsAll(running.keySet()) ? reportsOfAllWaiting + 1 : 0;
     }
 
     private void borrow(TaskSet set, JobId job) {
@@ -247,15 +259,18 @@ final class TaskScheduler {
                 || running.values().stream().anyMatch(run -> run.job().equals(job))) {
             return;
         }
+        lender().ifPresent(executor ->
+                set.pending(1, this::fitsOneSlot).forEach(task -> launch(job, task, executor, 0, false)));
+    }
+
+    /** Returns the executor of a waiting attempt, unless all of these have lent their slots. */
+    private Optional<ExecutorId> lender() {
         List<RunningAttempt> lenders = running.values().stream()
                 .filter(run -> waiting.contains(run.id()))
                 .toList();
         long borrowed =
                 running.values().stream().filter(RunningAttempt::isBorrowed).count();
-        if (lenders.size() > borrowed) {
-            ExecutorId executor = lenders.get(0).executor();
-            set.pending(1, this::isLaunchable).forEach(task -> launch(job, task, executor, 0, false));
-        }
+        return lenders.size() > borrowed ? Optional.of(lenders.get(0).executor()) : Optional.empty();
     }
 
     private boolean fitsOneSlot(Task task) {
@@ -285,6 +300,7 @@ final class TaskScheduler {
         Map<ShuffleId, List<MapStatus>> inputs = task.set().inputs(tracker);
         RunningAttempt run = new RunningAttempt(task.nextAttempt(), task, job, executor, slots, inputs, nowMillis);
         noteSharing(run);
+        reportsOfAllWaiting = 0;
         running.put(run.id(), run);
         task.set().started(run);
         Optional<TaskReadSpec> slice = task.set().stage().reading().reads().slice(task.partition());

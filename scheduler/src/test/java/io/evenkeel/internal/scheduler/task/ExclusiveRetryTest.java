@@ -75,6 +75,40 @@ final class ExclusiveRetryTest {
     }
 
     @Test
+    void theRetryStartsBesideTasksThatSeemToWaitForIt() {
+        Script script = withoutRetries().executors(2, "a").submit(1, 2).fail("s101.0-p0.0", NO_MEMORY);
+        SchedulerEvent waits =
+                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p1.0").attempt()));
+        for (int report = 1; report < TaskScheduler.STALLED_REPORTS; report++) {
+            assertThat(script.tell(waits).launches()).isEmpty();
+        }
+
+        assertThat(script.tell(waits).launches()).containsExactly("s101.0-p0.1");
+    }
+
+    @Test
+    void theRetryDoesNotBorrowTheSlotOfAnotherJobThatPauses() {
+        Script script = withoutRetries().executors(2, "a").submit(1, 1).submit(2, 1);
+        script.tell(
+                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p0.0").attempt())));
+
+        assertThat(script.fail("s102.0-p0.0", NO_MEMORY).launches()).isEmpty();
+        assertThat(script.succeed("s101.0-p0.0").launches()).containsExactly("s102.0-p0.1");
+    }
+
+    @Test
+    void aRetryThatLentItsSlotIsRetriedAgain() {
+        Script script = withoutRetries().executors(2, "a").submit(1, 2);
+        script.fail("s101.0-p0.0", NO_MEMORY).succeed("s101.0-p1.0");
+        SchedulerEvent waits =
+                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p0.1").attempt()));
+        assertThat(script.submit(2, 1).tell(waits).launches()).containsExactly("s102.0-p0.0");
+
+        assertThat(script.fail("s101.0-p0.1", NO_MEMORY).failedJobs()).isEmpty();
+        assertThat(script.succeed("s102.0-p0.0").launches()).containsExactly("s101.0-p0.2");
+    }
+
+    @Test
     void aRunningTaskThatWaitsForAnotherJobLendsItsSlot() {
         Script script = withoutRetries().executors(2, "a").submit(1, 2).fail("s101.0-p0.0", NO_MEMORY);
         SchedulerEvent waits =
