@@ -1,11 +1,13 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.scan.Slices;
 import java.io.IOException;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.io.SeekableInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads, verifies and decompresses the pages of a column chunk in sequence. A page is valid until the next is read,
@@ -34,6 +36,7 @@ final class ChunkPages {
 
     private final SeekableInputStream file;
     private final int aheadBytes;
+    private final @Nullable SharedPages shared;
     private final CRC32 checksum = new CRC32();
 
     private CompressionCodecName codec = CompressionCodecName.UNCOMPRESSED;
@@ -46,16 +49,18 @@ final class ChunkPages {
     private byte[] plain = {};
 
     /**
-     * A page as stored.
+     * A page as stored, or already decompressed if it is shared.
      *
      * @param header the type-specific header
      */
-    record Page(int kind, ThriftStruct header, PageBytes compressed, int uncompressedBytes) {}
+    record Page(int kind, ThriftStruct header, PageBytes content, int uncompressedBytes, boolean isShared) {}
 
     /**
      * @param aheadBytes the number of bytes to read ahead
+     * @param shared null if no other reader needs the same pages
      */
-    ChunkPages(SeekableInputStream file, int aheadBytes) {
+    ChunkPages(SeekableInputStream file, int aheadBytes, @Nullable SharedPages shared) {
+        this.shared = shared;
         this.file = file;
         this.aheadBytes = aheadBytes;
     }
@@ -79,21 +84,56 @@ final class ChunkPages {
             int kind = header.count(KIND);
             int length = header.count(PACKED_BYTES);
             if (kind == DATA || kind == DATA_V2) {
-                Page unread = new Page(kind, header.struct(OF_KIND + kind), PageBytes.empty(), 0);
+                Page unread = new Page(kind, header.struct(OF_KIND + kind), PageBytes.empty(), 0, false);
                 if (isSkipped.test(unread) && length - read.remaining() <= end - position) {
-                    int buffered = Math.min(length, read.remaining());
-                    read.take(buffered);
-                    position += length - buffered;
+                    skipTo(offset() + length);
                     return unread;
                 }
+            }
+            if (shared != null && isWorthSharing(header)) {
+                return sharedPage(header, shared);
             }
             require(length);
             PageBytes compressed = read.part(length);
             if (kind == DATA || kind == DICTIONARY || kind == DATA_V2) {
                 verify(header, compressed);
-                return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES));
+                return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES), false);
             }
         }
+    }
+
+    /** Returns the file offset of the next byte. */
+    private long offset() {
+        return position - read.remaining();
+    }
+
+    private void skipTo(long offset) {
+        read.take(Math.min(offset - offset(), read.remaining()));
+        position = Math.max(position, offset);
+    }
+
+    /** Only a part of a page of version 2 is compressed, and its writers limit the size. */
+    private boolean isWorthSharing(ThriftStruct header) {
+        return (header.count(KIND) == DATA || header.count(KIND) == DICTIONARY)
+                && codec != CompressionCodecName.UNCOMPRESSED
+                && header.count(PLAIN_BYTES) >= SharedPages.MIN_BYTES;
+    }
+
+    private Page sharedPage(ThriftStruct header, SharedPages pages) throws IOException {
+        int kind = header.count(KIND);
+        int length = header.count(PACKED_BYTES);
+        int plainBytes = header.count(PLAIN_BYTES);
+        long start = offset();
+        byte[] bytes = pages.get(start, () -> {
+            require(length);
+            PageBytes compressed = read.part(length);
+            verify(header, compressed);
+            byte[] loaded = new byte[Math.addExact(plainBytes, Slices.SLACK)];
+            PageCodecs.decompress(codec, compressed.array(), compressed.position(), length, loaded, plainBytes);
+            return loaded;
+        });
+        skipTo(start + length);
+        return new Page(kind, header.struct(OF_KIND + kind), new PageBytes(bytes, 0, plainBytes), plainBytes, true);
     }
 
     private ThriftStruct header() throws IOException {
@@ -138,6 +178,11 @@ final class ChunkPages {
                         + "page integrity, CRC checksum verification failed");
             }
         }
+    }
+
+    /** Returns the decompressed content of a page other than one of version 2. */
+    PageBytes decompress(Page page) throws IOException {
+        return page.isShared() ? page.content() : decompress(page.content(), page.uncompressedBytes());
     }
 
     /** Decompresses the rest of a page to {@code uncompressedBytes} bytes. */

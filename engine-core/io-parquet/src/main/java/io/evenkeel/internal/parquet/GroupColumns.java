@@ -79,8 +79,11 @@ final class GroupColumns implements Closeable {
     /** The only rows that are read, of a part with one row group; null for all. */
     private @Nullable RowRange range;
 
+    /** The pages of the ranges that this reader detaches. */
+    private final SharedPages detachedPages = new SharedPages();
+
     /** Consecutive rows of a row group. */
-    record RowRange(RowGroups group, long from, long to) implements Serializable {}
+    record RowRange(RowGroups group, long from, long to, SharedPages pages) implements Serializable {}
 
     /** The ranges of the current row group by their first row, and whether they may pass the filter; null if not known yet. */
     private @Nullable NavigableMap<Long, Boolean> admitted;
@@ -266,7 +269,10 @@ final class GroupColumns implements Closeable {
         long from = next;
         next = Math.min(rows, from + count);
         return new RowRange(
-                new RowGroups(part.file(), group, group + 1, next - from, part.shape(), part.deleted()), from, next);
+                new RowGroups(part.file(), group, group + 1, next - from, part.shape(), part.deleted()),
+                from,
+                next,
+                detachedPages);
     }
 
     private void skipDeleted() {
@@ -363,7 +369,7 @@ final class GroupColumns implements Closeable {
     }
 
     private ChunkPages newPages() {
-        return new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES);
+        return new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES, range == null ? null : range.pages());
     }
 
     private void added(RowSpan span) {

@@ -149,11 +149,10 @@ final class PageValues {
 
     private void open(ChunkPages.Page page) throws IOException {
         ThriftStruct header = page.header();
-        PageBytes compressed = page.compressed();
         if (page.kind() == ChunkPages.DICTIONARY) {
             int encoding = header.count(ENCODING);
             requireFor(encoding, encoding == PLAIN || encoding == PLAIN_DICTIONARY);
-            keepDictionary(pages.decompress(compressed, page.uncompressedBytes()), header.count(COUNT));
+            keepDictionary(pages.decompress(page), header.count(COUNT));
             return;
         }
         left = header.count(COUNT);
@@ -161,11 +160,12 @@ final class PageValues {
         if (leftInChunk < 0) {
             throw damaged("has more values than the footer declares");
         } else if (left > 0 && page.kind() == ChunkPages.DATA) {
-            PageBytes in = pages.decompress(compressed, page.uncompressedBytes());
+            PageBytes in = pages.decompress(page);
             repetitions = repetitionBits > 0 ? openLevels(header.count(REPETITION_ENCODING), repetitionBits, in) : null;
             levels = maxLevel > 0 ? openLevels(header.count(LEVEL_ENCODING), levelBits(), in) : null;
             openValues(header.count(ENCODING), in);
         } else if (left > 0) {
+            PageBytes compressed = page.content();
             int start = compressed.position();
             repetitions = new NumberRuns(compressed.part(header.count(V2_REPETITION_BYTES)), repetitionBits);
             PageBytes ofLevels = compressed.part(header.count(V2_LEVEL_BYTES));
