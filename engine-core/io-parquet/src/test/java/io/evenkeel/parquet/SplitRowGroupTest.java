@@ -3,14 +3,20 @@ package io.evenkeel.parquet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.record.Decimal;
 import java.io.Serializable;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +71,69 @@ class SplitRowGroupTest {
                 .allMatch(end -> end.metrics().bytesRead() > 0);
         assertThat(ends.stream().mapToLong(end -> end.metrics().recordsRead()).sum())
                 .isEqualTo(ROWS);
+    }
+
+    record Note(
+            int author,
+            String text,
+            @Decimal(precision = 9, scale = 2) BigDecimal fee) {
+
+        static Note of(long id) {
+            byte[] text = new byte[150];
+            new SplittableRandom(id).nextBytes(text);
+            return new Note((int) id % 3, Base64.getEncoder().encodeToString(text), BigDecimal.valueOf(id, 2));
+        }
+    }
+
+    record Total(int author, long hashes, BigDecimal fees) {}
+
+    @Test
+    void subtasksShareLargePagesAndSumDecimalsThemselves(@TempDir Path directory) {
+        int rows = 20_000;
+        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
+        try (EngineSession session = EngineSession.builder()
+                .master("local[2]")
+                .config("evenkeel.stragglers.forcedRows", "200")
+                .build()) {
+            String path = directory.resolve("notes").toString();
+            ParquetFiles.write(session.range(0, rows).map(Note::of).coalesce(1), path)
+                    .saveRecords(Note.class);
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskEnded ended) {
+                    ends.add(ended);
+                }
+            });
+            Total[] expected = new Total[3];
+            Arrays.setAll(expected, author -> new Total(author, 0, BigDecimal.ZERO));
+            LongStream.range(0, rows).mapToObj(Note::of).forEach(note -> {
+                Total sum = expected[note.author()];
+                expected[note.author()] = new Total(
+                        note.author(),
+                        sum.hashes() + note.text().hashCode(),
+                        sum.fees().add(note.fee()));
+            });
+
+            assertThat(ParquetFiles.read(session, path)
+                            .records(Note.class)
+                            .aggregateBy(
+                                    FieldAggregators.key(Note::author),
+                                    FieldAggregators.sumLong(note -> note.text().hashCode()),
+                                    FieldAggregators.sumDecimal(Note::fee),
+                                    Total::new)
+                            .collect())
+                    .containsExactlyInAnyOrder(expected);
+        }
+        List<Long> bytes = ends.stream()
+                .filter(end -> end.task().attempt().isSubtask())
+                .map(end -> end.metrics().bytesRead())
+                .sorted()
+                .toList();
+        assertThat(bytes).hasSizeGreaterThan(50);
+        // The first subtask of a page reads it, and so may one after a garbage collection.
+        assertThat(bytes.get(bytes.size() - 1)).isGreaterThan(1 << 19);
+        assertThat(bytes.get(bytes.size() / 2)).isLessThan(1 << 19);
+        assertThat(ends.stream().mapToLong(end -> end.metrics().recordsRead()).sum())
+                .isEqualTo(rows);
     }
 
     record Reading(long id, long value) {}

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -107,6 +108,13 @@ final class HarmlessCalls {
         boolean isStateless =
                 analysis.isPure() && threadsRead <= threadsInterrupted && !(storesObjects && inspectsElements);
         return new Effects(isStateless, isStateless && !hasEffects, waits, rounds, isList(analysis.result()));
+    }
+
+    /** Returns the effects of a function that an analysis without harmless calls has proven pure; otherwise empty. */
+    static Optional<Effects> ofPure(Analysis analysis) {
+        return analysis.isPure()
+                ? Optional.of(new Effects(true, true, false, true, isList(analysis.result())))
+                : Optional.empty();
     }
 
     private static boolean isList(Value value) {

@@ -90,8 +90,12 @@ public final class LambdaAnalyzer {
                 cause -> Effects.UNKNOWN,
                 () -> {
                     HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
-                    return harmless.finish(
+                    Effects effects = harmless.finish(
                             interpret(function, type, rowsFor(type), () -> new Findings(null, harmless, null)));
+                    // Only the analysis that tolerates no effects follows streams.
+                    return effects.isStateless()
+                            ? effects
+                            : HarmlessCalls.ofPure(analyze(function, null)).orElse(effects);
                 });
     }
 

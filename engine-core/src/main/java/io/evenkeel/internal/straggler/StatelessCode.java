@@ -1,7 +1,6 @@
 package io.evenkeel.internal.straggler;
 
 import io.evenkeel.internal.exec.aggregate.Combiner;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.operator.FilterOperator;
@@ -72,7 +71,7 @@ public final class StatelessCode {
         } else if (combiner instanceof ObjectCombiner<?, ?> custom) {
             return acceptsAll(List.of(custom.create(), custom.add(), custom.merge()), false);
         }
-        return combiner == null || combiner instanceof LongCombiner || trustsFunctions;
+        return combiner == null || combiner.isExactlyCommutative() || trustsFunctions;
     }
 
     private boolean acceptsAll(List<Object> functions, boolean mayRound) {

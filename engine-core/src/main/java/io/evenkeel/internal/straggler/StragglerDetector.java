@@ -143,6 +143,11 @@ public final class StragglerDetector {
         return (waits ? wall : cpu).nanosPerRow();
     }
 
+    /** Returns the time that the current rate was measured over. */
+    public long spentNanos(boolean waits) {
+        return (waits ? wall : cpu).spentNanos();
+    }
+
     /** Returns whether the task is a straggler by either clock, unless another task has found that the functions do not wait. */
     public boolean isSuspect() {
         return diagnose(false).isPresent()

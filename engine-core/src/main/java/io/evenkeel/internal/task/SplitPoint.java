@@ -5,10 +5,13 @@ import io.evenkeel.internal.exec.operator.InputSlice;
 import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.straggler.CompilerLoad;
 import io.evenkeel.internal.straggler.RowSlicer;
+import io.evenkeel.internal.straggler.SplitYield;
 import io.evenkeel.internal.straggler.StragglerDetector;
 import io.evenkeel.internal.straggler.StragglerSettings;
 import io.evenkeel.internal.straggler.SubtaskPool;
+import io.evenkeel.stats.TaskMetrics;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ final class SplitPoint implements RowPacer.Check {
 
     /** Rows that are encoded on their way to or from another executor must cost at least this much. */
     private static final long MIN_NANOS_PER_SENT_ROW = 10_000;
+
+    private static final int FORCED_SLICES = 5;
 
     /**
      * The rows that arrive at a point.
@@ -48,6 +53,8 @@ final class SplitPoint implements RowPacer.Check {
     /** If positive, the point splits after this many rows, regardless of the detector. */
     private final int forcedRows;
 
+    private final SplitYield splitYield = new SplitYield();
+    private final CompilerLoad compilers = new CompilerLoad();
     private @Nullable SubtaskPlan plan;
     private boolean isRetired;
 
@@ -112,7 +119,11 @@ final class SplitPoint implements RowPacer.Check {
         }
         reason = detector.diagnose(proven.waits()).orElse("");
         boolean movesRows = !proven.runsOutput() || !canDetach();
-        return !reason.isEmpty() && (!movesRows || detector.nanosPerRow(proven.waits()) >= MIN_NANOS_PER_MOVED_ROW);
+        double rate = detector.nanosPerRow(proven.waits());
+        return !reason.isEmpty()
+                && (!movesRows || rate >= MIN_NANOS_PER_MOVED_ROW)
+                && (proven.waits() || !compilers.occupies(splitter.clusterSlots()))
+                && splitYield.allowsSplit(detector.spentNanos(proven.waits()), rate);
     }
 
     private boolean canDetach() {
@@ -153,7 +164,7 @@ final class SplitPoint implements RowPacer.Check {
         SubtaskPool.Input<InputSlice> slices = divisible != null && canDetach() && !decodesHere
                 ? () -> divisible.detach(sliceRows.getAsLong(), sliceBytes)
                 : slicer;
-        splitter.start(chain, proven, slices, usesOthers, reason, () -> {
+        splitter.start(chain, proven, whileUseful(slices, proven), usesOthers, reason, this::finished, () -> {
             isDistorted = true;
             if (slicer.hasEnded()) {
                 chain.endInput();
@@ -167,5 +178,23 @@ final class SplitPoint implements RowPacer.Check {
             chain.insert(splitter.returnedRows(), position + proven.steps().size());
         }
         return proven;
+    }
+
+    /** Ends the slices early if returning their rows does not pay. Forced splits do so in turns, for tests. */
+    private SubtaskPool.Input<InputSlice> whileUseful(SubtaskPool.Input<InputSlice> slices, SubtaskPlan proven) {
+        if (proven.runsOutput()) {
+            return slices;
+        } else if (forcedRows > 0) {
+            int[] left = {forcedRows % 3 == 0 ? FORCED_SLICES : Integer.MAX_VALUE};
+            return () -> left[0]-- > 0 ? slices.next() : null;
+        }
+        long start = TaskMeter.cpuNanos();
+        splitYield.start();
+        return () -> splitYield.endsSplit(TaskMeter.cpuNanos() - start, splitter.clusterSlots()) ? null : slices.next();
+    }
+
+    private void finished(TaskMetrics slice) {
+        boolean waits = Objects.requireNonNull(plan).waits();
+        splitYield.addSlice(waits ? slice.times().runNanos() : slice.times().cpuNanos(), slice.recordsRead());
     }
 }

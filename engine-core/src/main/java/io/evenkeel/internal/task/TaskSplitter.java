@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -53,7 +54,11 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     private static final long MIN_SLICE_BYTES = 1 << 16;
     private static final long MAX_SLICE_BYTES = 1 << 22;
 
-    private record Running(SplittableChain chain, SubtaskPool<InputSlice> pool, Callable<?> afterwards) {}
+    private record Running(
+            SplittableChain chain,
+            SubtaskPool<InputSlice> pool,
+            Consumer<TaskMetrics> finished,
+            Callable<?> afterwards) {}
 
     private final TaskRun task;
     private final ExecutorServices services;
@@ -197,6 +202,11 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
         return running != null;
     }
 
+    /** Returns the slots that subtasks could use. */
+    int clusterSlots() {
+        return services.load().clusterSlots();
+    }
+
     /** Returns whether other executors may run subtasks. These may run a slice again, so the functions must be proven stateless. */
     boolean mayUseOthers() {
         return services.load().clusterSlots() > services.load().slots()
@@ -207,6 +217,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
      * Starts a split, whose outputs the caller takes.
      *
      * @param usesOthers whether slices are worth sending to other executors
+     * @param finished receives the metrics of each slice, after its output
      * @param afterwards runs after the last output
      */
     void start(
@@ -215,6 +226,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
             SubtaskPool.Input<InputSlice> input,
             boolean usesOthers,
             String why,
+            Consumer<TaskMetrics> finished,
             Callable<?> afterwards) {
         RemoteSubtasks remote = usesOthers ? new RemoteSubtasks(this, services, opened.bytes(), plan) : null;
         SubtaskPool<InputSlice> pool = new SubtaskPool<>(
@@ -225,7 +237,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
                 subtaskThreads(),
                 task::checkCancelled,
                 new SubtaskPool.Limits<>(Integer.MAX_VALUE, sliceBytes(), Long.MAX_VALUE, slice -> 0));
-        running = new Running(chain, pool, afterwards);
+        running = new Running(chain, pool, finished, afterwards);
         reason = reason.isEmpty() ? why : reason;
     }
 
@@ -255,6 +267,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
         Object output = split.pool().next();
         for (; output instanceof SubtaskRun.End end; output = split.pool().next()) {
             count(end);
+            split.finished().accept(end.report().metrics());
         }
         if (output == null) {
             close();

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
+import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.stats.LongAccumulator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,29 @@ class StatelessCodeTest {
                 }))
                 .isFalse();
         assertThat(flatMaps(n -> (Iterable<?>) (Object) n)).isFalse();
+    }
+
+    @Test
+    void aStreamIsAsStatelessAsItsFunctions() {
+        List<String> seen = new ArrayList<>();
+        assertThat(flatMaps(n -> Arrays.stream(n.toString().split("0"))
+                        .map(part -> new Noisy(part.length()))
+                        .toList()))
+                .isTrue();
+        assertThat(flatMaps(n -> Arrays.stream(n.toString().split("0"))
+                        .filter(part -> seen.add(part))
+                        .toList()))
+                .isFalse();
+    }
+
+    @Test
+    void exactSumsMergeInAnyWay() {
+        StatelessCode code = new StatelessCode(false);
+        assertThat(code.acceptsCombiner(new DecimalCombiner())).isTrue();
+        assertThat(code.acceptsCombiner(new NumberCombiner(NumberCombiner.Kind.LONG_SUM)))
+                .isTrue();
+        assertThat(code.acceptsCombiner(new NumberCombiner(NumberCombiner.Kind.VARIANCE)))
+                .isFalse();
     }
 
     @Test

@@ -175,10 +175,10 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         /** The function may reuse the list and its rows, but is not called before all slices are finished. */
         @Override
         public @Nullable InputSlice detach(long rows, long maxBytes) {
-            List<?> list = (List<?>) expanded;
+            List<? extends O> list = (List<? extends O>) expanded;
             int from = taken;
             taken = (int) Math.min(list.size(), from + rows);
-            pending = Collections.emptyIterator();
+            pending = list.subList(taken, list.size()).iterator();
             return from == taken ? null : InputSlice.of(list.subList(from, taken));
         }
 
