@@ -129,7 +129,7 @@ class SplitRowGroupTest {
                 .sorted()
                 .toList();
         assertThat(bytes).hasSizeGreaterThan(50);
-        // The first subtask of a page reads it, and so may one after a garbage collection.
+        // The first subtask of a later page reads it, and so may one after a garbage collection.
         assertThat(bytes.get(bytes.size() - 1)).isGreaterThan(1 << 19);
         assertThat(bytes.get(bytes.size() / 2)).isLessThan(1 << 19);
         assertThat(ends.stream().mapToLong(end -> end.metrics().recordsRead()).sum())

@@ -48,12 +48,18 @@ final class ChunkPages {
     private PageBytes read = PageBytes.empty();
     private byte[] plain = {};
 
+    /** The file offset of the page in {@link #plain} if that is worth sharing; otherwise -1. */
+    private long plainOffset = -1;
+
+    private long unsharedBytes;
+
     /**
      * A page as stored, or already decompressed if it is shared.
      *
      * @param header the type-specific header
+     * @param offset that of its content in the file if it is worth sharing; otherwise -1
      */
-    record Page(int kind, ThriftStruct header, PageBytes content, int uncompressedBytes, boolean isShared) {}
+    record Page(int kind, ThriftStruct header, PageBytes content, int uncompressedBytes, long offset) {}
 
     /**
      * @param aheadBytes the number of bytes to read ahead
@@ -84,22 +90,36 @@ final class ChunkPages {
             int kind = header.count(KIND);
             int length = header.count(PACKED_BYTES);
             if (kind == DATA || kind == DATA_V2) {
-                Page unread = new Page(kind, header.struct(OF_KIND + kind), PageBytes.empty(), 0, false);
+                Page unread = new Page(kind, header.struct(OF_KIND + kind), PageBytes.empty(), 0, -1);
                 if (isSkipped.test(unread) && length - read.remaining() <= end - position) {
                     skipTo(offset() + length);
                     return unread;
                 }
             }
-            if (shared != null && isWorthSharing(header)) {
+            long offset = isWorthSharing(header) ? offset() : -1;
+            if (shared != null && offset >= 0) {
                 return sharedPage(header, shared);
+            }
+            if (offset < 0) {
+                noteUnshared(header.count(PLAIN_BYTES));
             }
             require(length);
             PageBytes compressed = read.part(length);
             if (kind == DATA || kind == DICTIONARY || kind == DATA_V2) {
                 verify(header, compressed);
-                return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES), false);
+                return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES), offset);
             }
         }
+    }
+
+    /** Records that any other reader of the current page would need this much memory of its own. */
+    void noteUnshared(long bytes) {
+        unsharedBytes = Math.max(unsharedBytes, bytes);
+    }
+
+    /** Returns the maximum of these sizes so far. */
+    long unsharedBytes() {
+        return unsharedBytes;
     }
 
     /** Returns the file offset of the next byte. */
@@ -133,7 +153,7 @@ final class ChunkPages {
             return loaded;
         });
         skipTo(start + length);
-        return new Page(kind, header.struct(OF_KIND + kind), new PageBytes(bytes, 0, plainBytes), plainBytes, true);
+        return new Page(kind, header.struct(OF_KIND + kind), new PageBytes(bytes, 0, plainBytes), plainBytes, start);
     }
 
     private ThriftStruct header() throws IOException {
@@ -182,7 +202,23 @@ final class ChunkPages {
 
     /** Returns the decompressed content of a page other than one of version 2. */
     PageBytes decompress(Page page) throws IOException {
-        return page.isShared() ? page.content() : decompress(page.content(), page.uncompressedBytes());
+        if (shared != null && page.offset() >= 0) {
+            return page.content();
+        }
+        PageBytes content = decompress(page.content(), page.uncompressedBytes());
+        plainOffset = page.offset();
+        return content;
+    }
+
+    /** Gives the current page to other readers if it is large. It stays valid here, and the next page gets new buffers. */
+    void share(SharedPages others) {
+        if (plainOffset >= 0) {
+            others.put(plainOffset, plain);
+            plain = new byte[0];
+            plainOffset = -1;
+            position = offset();
+            read = PageBytes.empty();
+        }
     }
 
     /** Decompresses the rest of a page to {@code uncompressedBytes} bytes. */
@@ -190,6 +226,7 @@ final class ChunkPages {
         if (codec == CompressionCodecName.UNCOMPRESSED) {
             return compressed;
         }
+        plainOffset = -1;
         plain = PageBytes.room(plain, uncompressedBytes);
         PageCodecs.decompress(
                 codec, compressed.array(), compressed.position(), compressed.remaining(), plain, uncompressedBytes);

@@ -12,13 +12,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
@@ -36,6 +39,9 @@ final class GroupColumns implements Closeable {
     private static final int AHEAD_BYTES = 1 << 15;
 
     private static final int REMOTE_AHEAD_BYTES = 1 << 24;
+
+    /** The limit for what each reader of a detached range needs for one page. */
+    private static final int MAX_UNSHARED_BYTES = 1 << 22;
 
     private final RowGroups part;
     private final PieceInput input;
@@ -81,6 +87,9 @@ final class GroupColumns implements Closeable {
 
     /** The pages of the ranges that this reader detaches. */
     private final SharedPages detachedPages = new SharedPages();
+
+    /** The page readers that the columns still use. */
+    private final Set<ChunkPages> openPages = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** Consecutive rows of a row group. */
     record RowRange(RowGroups group, long from, long to, SharedPages pages) implements Serializable {}
@@ -249,10 +258,13 @@ final class GroupColumns implements Closeable {
 
     /**
      * Returns the number of unread rows, or -1 if other readers cannot start in their middle cheaply: they would fetch remote
-     * pages to skip them, or load whole column chunks to assemble rows.
+     * pages to skip them, load whole column chunks to assemble rows, or each decode a huge page.
      */
     long detachableRows() {
         boolean isCheap = failure == null && isLocal && !assembled.hasAny(into::isWanted);
+        for (ChunkPages pages : openPages) {
+            isCheap &= pages.unsharedBytes() <= MAX_UNSHARED_BYTES;
+        }
         return isCheap ? rows - next + later : -1;
     }
 
@@ -266,6 +278,7 @@ final class GroupColumns implements Closeable {
             group++;
             begin();
         }
+        openPages.forEach(pages -> pages.share(detachedPages));
         long from = next;
         next = Math.min(rows, from + count);
         return new RowRange(
@@ -369,7 +382,10 @@ final class GroupColumns implements Closeable {
     }
 
     private ChunkPages newPages() {
-        return new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES, range == null ? null : range.pages());
+        ChunkPages pages =
+                new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES, range == null ? null : range.pages());
+        openPages.add(pages);
+        return pages;
     }
 
     private void added(RowSpan span) {

@@ -214,6 +214,9 @@ final class PageValues {
         if (in.remaining() == 0) {
             return; // no row has a value
         }
+        if (encoding >= DELTA_BINARY_PACKED && encoding != RLE_DICTIONARY) {
+            pages.noteUnshared((long) left * Math.max(width, Integer.BYTES)); // all values or lengths are decoded first
+        }
         boolean isTruth = physical == PrimitiveTypeName.BOOLEAN;
         switch (encoding) {
             case PLAIN -> numbers = isTruth ? NumberRuns.bitPacked(in, 1) : null;

@@ -35,6 +35,11 @@ final class SharedPages implements Serializable {
         return byOffset.computeIfAbsent(offset, unused -> new Slot()).get(loader);
     }
 
+    /** Adds a page that its reader will no longer overwrite. */
+    void put(long offset, byte[] page) {
+        byOffset.computeIfAbsent(offset, unused -> new Slot()).set(page);
+    }
+
     @Serial
     private Object readResolve() {
         return new SharedPages();
@@ -47,9 +52,13 @@ final class SharedPages implements Serializable {
             byte[] bytes = page.get();
             if (bytes == null) {
                 bytes = loader.load();
-                page = new WeakReference<>(bytes);
+                set(bytes);
             }
             return bytes;
+        }
+
+        synchronized void set(byte[] bytes) {
+            page = new WeakReference<>(bytes);
         }
     }
 }
