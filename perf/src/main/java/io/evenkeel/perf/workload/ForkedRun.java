@@ -89,8 +89,10 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         }
         long heapMib = heapSize.bytes() >> 20;
         if (heapMib >= 2048) {
-            long youngMib = Math.min(heapMib / 12, 512);
-            options.addAll(List.of("-Xmn" + youngMib + "m", "-Xms" + 2 * youngMib + "m"));
+            long youngMib = Math.min(
+                    heapMib / 12,
+                    64L * Math.min(8, Math.max(2, Runtime.getRuntime().availableProcessors())));
+            options.addAll(List.of("-Xmn" + youngMib + "m", "-Xms" + 3 * youngMib + "m"));
         }
         if (Files.isReadable(HUGE_PAGES_MODES)
                 && !Files.readString(HUGE_PAGES_MODES).contains("[never]")) {

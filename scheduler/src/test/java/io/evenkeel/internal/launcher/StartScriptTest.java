@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -290,22 +291,41 @@ final class StartScriptTest {
         }
     }
 
+    /** Returns the lines of the command on a machine whose {@code getconf} prints a number of cores. */
+    private List<String> withCores(String cores, String heap) throws Exception {
+        Path getconf = Files.writeString(directory.resolve("getconf"), "#!/bin/sh\necho " + cores + "\n");
+        Files.setPosixFilePermissions(getconf, PosixFilePermissions.fromString("rwx------"));
+        Map<String, String> variables =
+                Map.of("EVENKEEL_CONF_DIR", directory.toString(), "PATH", directory + ":" + System.getenv("PATH"));
+        return read(start(List.of("submit", "--driver-memory", heap, "a"), variables));
+    }
+
     @Test
-    void theYoungGenerationGrowsWithTheHeapUnlessTheUserSizesIt() throws Exception {
-        assertThat(script(List.of("submit", "--driver-memory", "3g", "a")).jvmOptions())
-                .containsSubsequence("-Xmn128m", "-Xmn256m", "-Xms512m");
-        assertThat(script(List.of("submit", "--driver-memory", "1t", "a")).jvmOptions())
-                .contains("-Xmn512m", "-Xms1024m");
+    void theYoungGenerationGrowsWithTheHeapAndTheCores() throws Exception {
+        assertThat(withCores("16", "3g")).containsSubsequence("-Xmn128m", "-Xmn256m", "-Xms768m");
+        assertThat(withCores("16", "1t")).contains("-Xmn512m", "-Xms1536m");
+        assertThat(withCores("", "1t")).contains("-Xmn512m", "-Xms1536m");
+        assertThat(withCores("6", "3g")).contains("-Xmn256m", "-Xms768m");
+        assertThat(withCores("3", "3g")).contains("-Xmn192m", "-Xms576m");
+        assertThat(withCores("1", "3g")).contains("-Xms384m").doesNotContain("-Xmn256m");
+    }
+
+    @Test
+    void theGenerationsAreNotSizedIfTheUserSizesThem() throws Exception {
+        String[] sizes = script(List.of("submit", "--driver-memory", "3g", "a")).jvmOptions().stream()
+                .filter(option -> option.matches("-Xm[ns].*") && !option.equals("-Xmn128m"))
+                .toArray(String[]::new);
+        assertThat(sizes).isNotEmpty();
         for (String own : List.of(
                 "-Xmn1g", "-Xms2g", "-XX:MaxNewSize=1g", "-XX:MinHeapSize=2g", "-XX:+UseG1GC", "-XX:Flags=own.flags")) {
             assertThat(script(List.of("submit", "--driver-memory", "3g", "--driver-java-options", own, "a"))
                             .jvmOptions())
                     .contains(own)
-                    .doesNotContain("-Xmn256m", "-Xms512m");
+                    .doesNotContain(sizes);
             Map<String, String> variables = Map.of("EVENKEEL_CONF_DIR", directory.toString(), "JAVA_TOOL_OPTIONS", own);
             assertThat(read(start(List.of("submit", "--driver-memory", "3g", "a"), variables)))
                     .contains(MAIN_CLASS)
-                    .doesNotContain("-Xmn256m", "-Xms512m");
+                    .doesNotContain(sizes);
         }
     }
 
