@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.aggregate.FieldAggregators;
+import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
@@ -134,6 +135,41 @@ class SplitRowGroupTest {
         assertThat(bytes.get(bytes.size() / 2)).isLessThan(1 << 19);
         assertThat(ends.stream().mapToLong(end -> end.metrics().recordsRead()).sum())
                 .isEqualTo(rows);
+    }
+
+    @Test
+    void aTaskReadsTheStartOfALargeRowGroupItself(@TempDir Path directory) {
+        int rows = 60_000;
+        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
+        try (EngineSession session = EngineSession.builder()
+                .master("local[2]")
+                .config("evenkeel.default.parallelism", "1")
+                .config("evenkeel.stragglers.forcedRows", "9000")
+                .build()) {
+            String path = directory.resolve("notes").toString();
+            ParquetFiles.write(session.range(0, rows).map(Note::of).coalesce(1), path)
+                    .rowGroupSize(ByteSize.ofMib(5))
+                    .saveRecords(Note.class);
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskEnded ended) {
+                    ends.add(ended);
+                }
+            });
+
+            assertThat(ParquetFiles.read(session, path)
+                            .records(Note.class)
+                            .map(note -> note.fee() + note.text())
+                            .collect())
+                    .isEqualTo(LongStream.range(0, rows)
+                            .mapToObj(Note::of)
+                            .map(note -> note.fee() + note.text())
+                            .toList());
+        }
+        assertThat(ends).anyMatch(end -> end.task().attempt().isSubtask());
+        assertThat(ends)
+                .filteredOn(end -> !end.task().attempt().isSubtask())
+                .singleElement()
+                .satisfies(end -> assertThat(end.metrics().bytesRead()).isGreaterThan(3 << 19));
     }
 
     record Reading(long id, long value) {}

@@ -268,11 +268,11 @@ final class GroupColumns implements Closeable {
         return isCheap ? rows - next + later : -1;
     }
 
-    /** Removes and returns up to {@code count} of the next rows; null at the end. */
+    /** Removes and returns up to {@code count} of the next rows; null at the end, or before pages that it must see first. */
     @Nullable
     RowRange detach(long count) {
         while (next == rows) {
-            if (group + 1 >= part.end()) {
+            if (group + 1 >= part.end() || mayHaveHugePage(footer.rowGroups().get(group + 1))) {
                 return null;
             }
             group++;
@@ -286,6 +286,11 @@ final class GroupColumns implements Closeable {
                 from,
                 next,
                 detachedPages);
+    }
+
+    private static boolean mayHaveHugePage(BlockMetaData block) {
+        return block.getColumns().stream()
+                .anyMatch(chunk -> !chunk.isEncrypted() && chunk.getTotalUncompressedSize() > MAX_UNSHARED_BYTES);
     }
 
     private void skipDeleted() {

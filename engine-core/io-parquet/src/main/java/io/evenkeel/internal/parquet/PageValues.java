@@ -181,6 +181,7 @@ final class PageValues {
         if (dictionary != null || count > in.remaining()) {
             throw damaged("has a dictionary that can't be read");
         }
+        pages.noteUnshared(in.remaining());
         dictionaryBytes = PageBytes.room(dictionaryBytes, in.remaining());
         System.arraycopy(in.array(), in.position(), dictionaryBytes, 0, in.remaining());
         dictionary = new Slices(count);
