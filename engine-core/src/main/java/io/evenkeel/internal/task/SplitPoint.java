@@ -7,7 +7,7 @@ import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.straggler.CompilerLoad;
 import io.evenkeel.internal.straggler.RowSlicer;
-import io.evenkeel.internal.straggler.SplitYield;
+import io.evenkeel.internal.straggler.SplitTrials;
 import io.evenkeel.internal.straggler.StragglerDetector;
 import io.evenkeel.internal.straggler.StragglerSettings;
 import io.evenkeel.internal.straggler.SubtaskPool;
@@ -53,7 +53,7 @@ final class SplitPoint implements RowPacer.Check {
     /** If positive, the point splits after this many rows, regardless of the detector. */
     private final int forcedRows;
 
-    private final SplitYield splitYield = new SplitYield();
+    private final SplitTrials trials = new SplitTrials();
     private final CompilerLoad compilers = new CompilerLoad();
     private @Nullable SubtaskPlan plan;
     private boolean isRetired;
@@ -123,7 +123,7 @@ final class SplitPoint implements RowPacer.Check {
         return !reason.isEmpty()
                 && (!movesRows || rate >= MIN_NANOS_PER_MOVED_ROW)
                 && (proven.waits() || !compilers.occupies(splitter.clusterSlots()))
-                && splitYield.allowsSplit(detector.spentNanos(proven.waits()), rate);
+                && trials.allowsSplit(detector.spentNanos(proven.waits()), rate);
     }
 
     private boolean canDetach() {
@@ -189,12 +189,12 @@ final class SplitPoint implements RowPacer.Check {
             return () -> left[0]-- > 0 ? slices.next() : null;
         }
         long start = TaskMeter.cpuNanos();
-        splitYield.start();
-        return () -> splitYield.endsSplit(TaskMeter.cpuNanos() - start, splitter.clusterSlots()) ? null : slices.next();
+        trials.start();
+        return () -> trials.endsSplit(TaskMeter.cpuNanos() - start, splitter.clusterSlots()) ? null : slices.next();
     }
 
     private void finished(TaskMetrics slice) {
         boolean waits = Objects.requireNonNull(plan).waits();
-        splitYield.addSlice(waits ? slice.times().runNanos() : slice.times().cpuNanos(), slice.recordsRead());
+        trials.addSlice(waits ? slice.times().runNanos() : slice.times().cpuNanos(), slice.recordsRead());
     }
 }

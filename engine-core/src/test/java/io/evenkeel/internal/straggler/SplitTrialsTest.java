@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** When a split that returns rows ends, and when the next may start. */
-class SplitYieldTest {
+class SplitTrialsTest {
 
     private static final long MILLIS = 1_000_000;
     private static final int SLOTS = 8;
 
-    private final SplitYield splits = new SplitYield();
+    private final SplitTrials splits = new SplitTrials();
 
     private boolean ends(long taskMillis, long subtaskMillis, long rows) {
         splits.start();

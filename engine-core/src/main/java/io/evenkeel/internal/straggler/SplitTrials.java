@@ -8,7 +8,7 @@ package io.evenkeel.internal.straggler;
  *
  * <p>Confined to the task's thread.
  */
-public final class SplitYield {
+public final class SplitTrials {
 
     /** The CPU time of the task itself after which the first split may end. */
     private static final long FIRST_TRIAL_NANOS = 50_000_000;
