@@ -53,7 +53,7 @@ public final class SplitTrials {
         if (taskNanos < trialNanos || !isDoubtful) {
             return false;
         }
-        splitNanosPerRow = Math.max(taskNanos, total / slots) / rows;
+        splitNanosPerRow = Math.max((double) taskNanos, total / slots) / rows;
         trialNanos = TRIAL_GROWTH * taskNanos;
         return true;
     }
