@@ -98,18 +98,18 @@ final class MutantTest {
                 new Mutant(
                         "loses slots",
                         "TaskScheduler.java",
-                        "executors.giveBack(executor);",
-                        "if (running.size() % 3 > 0) { executors.giveBack(executor); }"),
+                        "executors.giveBack(executor, run.slots());",
+                        "if (running.size() % 3 > 0) { executors.giveBack(executor, run.slots()); }"),
                 new Mutant(
                         "gives slots back twice",
                         "ExecutorSlots.java",
-                        "if (slots != null && slots.free < slots.all) {\n            slots.free++;",
-                        "if (slots != null && slots.free < slots.all) {\n            slots.free = slots.all;"),
+                        "slots.free += count;",
+                        "slots.free = slots.all;"),
                 new Mutant(
                         "counts a repeated message",
                         "TaskScheduler.java",
-                        "running.remove(attempt);\n        if (!run.isBorrowed()) {",
-                        "if (!run.isBorrowed()) {"),
+                        "running.remove(attempt);\n        executors.giveBack(",
+                        "executors.giveBack("),
                 new Mutant(
                         "reports a cancelled job while its tasks run",
                         "DagScheduler.java",
@@ -123,8 +123,8 @@ final class MutantTest {
                 new Mutant(
                         "launches tasks before their inputs are complete",
                         "TaskScheduler.java",
-                        "tracker.areComplete(stage.spec().inputs())",
-                        "!stage.isDone()"),
+                        "tracker.areComplete(stage.spec().inputs())) {\n            launchNear(",
+                        "!stage.isDone()) {\n            launchNear("),
                 new Mutant(
                         "does not read parts again whose siblings are cut anew",
                         "StageReading.java",
