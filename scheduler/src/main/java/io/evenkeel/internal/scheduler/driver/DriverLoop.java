@@ -126,7 +126,7 @@ final class DriverLoop implements AutoCloseable {
                     take(atHand);
                 }
                 if (ticking) {
-                    handle(new SchedulerEvent.Tick(System.nanoTime() / 1_000_000));
+                    handle(new SchedulerEvent.Tick(nowMillis()));
                 }
                 carrier.tellProgress();
             } catch (InterruptedException e) {
@@ -135,6 +135,10 @@ final class DriverLoop implements AutoCloseable {
                 failure = e;
             }
         }
+    }
+
+    private static long nowMillis() {
+        return System.nanoTime() / 1_000_000;
     }
 
     /** Waits for a message, at most until the next periodic work is due. */
@@ -198,7 +202,7 @@ final class DriverLoop implements AutoCloseable {
             carrier.asked(ask.attempt(), ask.answer());
             handle(new SchedulerEvent.CommitRequested(ask.attempt(), ask.executor()));
         } else if (message instanceof DriverMessage.NoNews) {
-            handle(new SchedulerEvent.TasksWait(waiting.look(carrier.executors())));
+            handle(new SchedulerEvent.TasksWait(waiting.look(carrier.executors()), nowMillis()));
         } else if (message instanceof DriverMessage.CancelAll cancel) {
             carrier.jobs().forEach(job -> handle(new SchedulerEvent.JobCancelled(job, cancel.reason())));
         }

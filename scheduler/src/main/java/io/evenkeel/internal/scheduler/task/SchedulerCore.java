@@ -51,7 +51,7 @@ public final class SchedulerCore {
         } else if (event instanceof SchedulerEvent.TaskFailed task) {
             outcomes.failed(task.attempt(), task.executor(), task.failure());
         } else if (event instanceof SchedulerEvent.TasksWait wait) {
-            tasks.lend(wait.attempts());
+            tasks.lend(wait.attempts(), wait.nowMillis());
         } else if (event instanceof SchedulerEvent.CommitRequested request) {
             tasks.answerCommit(request.attempt(), request.executor());
         } else if (event instanceof SchedulerEvent.JobSubmitted job) {

@@ -68,8 +68,12 @@ public sealed interface SchedulerEvent {
     /** An attempt ended without result, and runs no more. */
     record TaskFailed(TaskAttemptId attempt, ExecutorId executor, TaskFailure failure) implements SchedulerEvent {}
 
-    /** The complete set of blocked attempts; their slots are lent to jobs that have no running task. */
-    record TasksWait(Set<TaskAttemptId> attempts) implements SchedulerEvent {
+    /**
+     * The complete set of blocked attempts; their slots are lent to jobs that have no running task.
+     *
+     * @param nowMillis any clock that does not go backwards
+     */
+    record TasksWait(Set<TaskAttemptId> attempts, long nowMillis) implements SchedulerEvent {
 
         /** Copies the attempts. */
         public TasksWait {

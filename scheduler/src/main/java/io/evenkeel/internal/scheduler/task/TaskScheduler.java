@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -32,8 +33,8 @@ final class TaskScheduler {
     /** The number of pending tasks whose preferred locations are checked. */
     private static final int MOST_LOOKED_AT = 1000;
 
-    /** The number of consecutive reports that all running attempts wait, four per second, which suggests a deadlock. */
-    static final int STALLED_REPORTS = 40;
+    /** If all running attempts are blocked for this long, they are probably in a deadlock. */
+    static final long DEADLOCK_MILLIS = 10_000;
 
     private final ExecutorSlots executors;
     private final MapOutputTracker tracker;
@@ -47,7 +48,10 @@ final class TaskScheduler {
 
     private final FailingExecutors failing;
     private Set<TaskAttemptId> waiting = Set.of();
-    private int reportsOfAllWaiting;
+    /** The time of the first of the consecutive reports that all running attempts are blocked. */
+    private OptionalLong blockedSinceMillis = OptionalLong.empty();
+
+    private boolean seemsDeadlocked;
     private long nowMillis;
 
     TaskScheduler(
@@ -96,7 +100,7 @@ final class TaskScheduler {
                         reserved.put(executor, executors.takeAll(executor));
                     }
                 });
-                if (reportsOfAllWaiting >= STALLED_REPORTS && task.running().isEmpty()) {
+                if (seemsDeadlocked && task.running().isEmpty()) {
                     lender().ifPresent(executor -> launch(job, task, executor, 0, false));
                 }
             }
@@ -249,9 +253,20 @@ final class TaskScheduler {
     }
 
     /** Records which attempts wait. */
-    void lend(Set<TaskAttemptId> attempts) {
+    void lend(Set<TaskAttemptId> attempts, long millis) {
         waiting = attempts;
-        reportsOfAllWaiting = attempts.containsAll(running.keySet()) ? reportsOfAllWaiting + 1 : 0;
+        if (attempts.containsAll(running.keySet())) {
+            long since = blockedSinceMillis.orElse(millis);
+            blockedSinceMillis = OptionalLong.of(since);
+            seemsDeadlocked = millis - since >= DEADLOCK_MILLIS;
+        } else {
+            noteProgress();
+        }
+    }
+
+    private void noteProgress() {
+        blockedSinceMillis = OptionalLong.empty();
+        seemsDeadlocked = false;
     }
 
     private void borrow(TaskSet set, JobId job) {
@@ -300,7 +315,7 @@ final class TaskScheduler {
         Map<ShuffleId, List<MapStatus>> inputs = task.set().inputs(tracker);
         RunningAttempt run = new RunningAttempt(task.nextAttempt(), task, job, executor, slots, inputs, nowMillis);
         noteSharing(run);
-        reportsOfAllWaiting = 0;
+        noteProgress();
         running.put(run.id(), run);
         task.set().started(run);
         Optional<TaskReadSpec> slice = task.set().stage().reading().reads().slice(task.partition());

@@ -3,7 +3,6 @@ package io.evenkeel.internal.scheduler.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.error.ErrorCode;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A task that runs out of memory beside others is retried alone on its executor. */
@@ -77,20 +76,26 @@ final class ExclusiveRetryTest {
     @Test
     void theRetryStartsBesideTasksThatSeemToWaitForIt() {
         Script script = withoutRetries().executors(2, "a").submit(1, 2).fail("s101.0-p0.0", NO_MEMORY);
-        SchedulerEvent waits =
-                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p1.0").attempt()));
-        for (int report = 1; report < TaskScheduler.STALLED_REPORTS; report++) {
-            assertThat(script.tell(waits).launches()).isEmpty();
+        for (long millis = 500; millis < 10_500; millis += 10) {
+            assertThat(script.blocked(millis, "s101.0-p1.0").launches()).isEmpty();
         }
 
-        assertThat(script.tell(waits).launches()).containsExactly("s101.0-p0.1");
+        assertThat(script.blocked(10_500, "s101.0-p1.0").launches()).containsExactly("s101.0-p0.1");
+    }
+
+    @Test
+    void aTaskThatRunsAgainRestartsTheWaitForADeadlock() {
+        Script script = withoutRetries().executors(2, "a").submit(1, 2).fail("s101.0-p0.0", NO_MEMORY);
+        script.blocked(0, "s101.0-p1.0").blocked(9_000);
+
+        assertThat(script.blocked(10_000, "s101.0-p1.0").launches()).isEmpty();
+        assertThat(script.blocked(20_000, "s101.0-p1.0").launches()).containsExactly("s101.0-p0.1");
     }
 
     @Test
     void theRetryDoesNotBorrowTheSlotOfAnotherJobThatPauses() {
         Script script = withoutRetries().executors(2, "a").submit(1, 1).submit(2, 1);
-        script.tell(
-                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p0.0").attempt())));
+        script.blocked(0, "s101.0-p0.0");
 
         assertThat(script.fail("s102.0-p0.0", NO_MEMORY).launches()).isEmpty();
         assertThat(script.succeed("s101.0-p0.0").launches()).containsExactly("s102.0-p0.1");
@@ -100,9 +105,7 @@ final class ExclusiveRetryTest {
     void aRetryThatLentItsSlotIsRetriedAgain() {
         Script script = withoutRetries().executors(2, "a").submit(1, 2);
         script.fail("s101.0-p0.0", NO_MEMORY).succeed("s101.0-p1.0");
-        SchedulerEvent waits =
-                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p0.1").attempt()));
-        assertThat(script.submit(2, 1).tell(waits).launches()).containsExactly("s102.0-p0.0");
+        assertThat(script.submit(2, 1).blocked(0, "s101.0-p0.1").launches()).containsExactly("s102.0-p0.0");
 
         assertThat(script.fail("s101.0-p0.1", NO_MEMORY).failedJobs()).isEmpty();
         assertThat(script.succeed("s102.0-p0.0").launches()).containsExactly("s101.0-p0.2");
@@ -111,9 +114,7 @@ final class ExclusiveRetryTest {
     @Test
     void aRunningTaskThatWaitsForAnotherJobLendsItsSlot() {
         Script script = withoutRetries().executors(2, "a").submit(1, 2).fail("s101.0-p0.0", NO_MEMORY);
-        SchedulerEvent waits =
-                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p1.0").attempt()));
 
-        assertThat(script.submit(2, 1).tell(waits).launches()).containsExactly("s102.0-p0.0");
+        assertThat(script.submit(2, 1).blocked(0, "s101.0-p1.0").launches()).containsExactly("s102.0-p0.0");
     }
 }

@@ -9,7 +9,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.error.Thrown;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Jobs, stages and tasks where nothing is lost but what the test says. */
@@ -81,10 +80,9 @@ final class SchedulerCoreTest {
     void aTaskThatWaitsLendsItsSlotToAJobOfWhichNothingRuns() {
         Script script = script().executors(1, "a").submit(1, 2).submit(2, 2).submit(3, 1);
         assertThat(script.launches()).isEmpty();
-        script.tell(new SchedulerEvent.TasksWait(Set.of()));
+        script.blocked(0);
         assertThat(script.launches()).isEmpty();
-        script.tell(
-                new SchedulerEvent.TasksWait(Set.of(script.launch("s101.0-p0.0").attempt())));
+        script.blocked(0, "s101.0-p0.0");
         assertThat(script.launches()).as("one task, of the first other job").containsExactly("s102.0-p0.0");
         script.succeed("s102.0-p0.0");
         assertThat(script.launches()).containsExactly("s102.0-p1.0");

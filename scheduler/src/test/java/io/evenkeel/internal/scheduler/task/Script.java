@@ -15,6 +15,7 @@ import io.evenkeel.internal.scheduler.dag.StageGraph;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ReducerSizes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -97,6 +99,12 @@ final class Script {
 
     Script tick(long millis) {
         return tell(new SchedulerEvent.Tick(millis));
+    }
+
+    /** Reports that exactly these attempts are blocked at a time. */
+    Script blocked(long millis, String... attempts) {
+        return tell(new SchedulerEvent.TasksWait(
+                Arrays.stream(attempts).map(name -> launch(name).attempt()).collect(Collectors.toSet()), millis));
     }
 
     Script release(int shuffle) {
