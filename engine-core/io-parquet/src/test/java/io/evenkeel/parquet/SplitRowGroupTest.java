@@ -28,6 +28,9 @@ class SplitRowGroupTest {
 
     private static final int ROWS = 60_000;
 
+    /** Complete once the session is closed. */
+    private final List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
+
     record Item(long id, @Nullable String name, List<Integer> tags) implements Serializable {
 
         static Item of(long id) {
@@ -37,7 +40,6 @@ class SplitRowGroupTest {
 
     @Test
     void rangesOfARowGroupAreItsRows(@TempDir Path directory) {
-        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
         try (EngineSession session = EngineSession.builder()
                 .master("local[4]")
                 .config("evenkeel.stragglers.forcedRows", "9000")
@@ -59,11 +61,7 @@ class SplitRowGroupTest {
                             .map(item -> item.id() + item.name())
                             .toList());
 
-            session.addListener(event -> {
-                if (event instanceof EngineEvent.TaskEnded ended) {
-                    ends.add(ended);
-                }
-            });
+            recordTaskEnds(session);
             assertThat(items.summarize(Aggregators.sumLong(Item::id))).contains((long) ROWS * (ROWS - 1) / 2);
         }
         assertThat(ends)
@@ -91,7 +89,6 @@ class SplitRowGroupTest {
     @Test
     void subtasksShareLargePagesAndSumDecimalsThemselves(@TempDir Path directory) {
         int rows = 20_000;
-        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
         try (EngineSession session = EngineSession.builder()
                 .master("local[2]")
                 .config("evenkeel.stragglers.forcedRows", "200")
@@ -99,11 +96,7 @@ class SplitRowGroupTest {
             String path = directory.resolve("notes").toString();
             ParquetFiles.write(session.range(0, rows).map(Note::of).coalesce(1), path)
                     .saveRecords(Note.class);
-            session.addListener(event -> {
-                if (event instanceof EngineEvent.TaskEnded ended) {
-                    ends.add(ended);
-                }
-            });
+            recordTaskEnds(session);
             Total[] expected = new Total[3];
             Arrays.setAll(expected, author -> new Total(author, 0, BigDecimal.ZERO));
             LongStream.range(0, rows).mapToObj(Note::of).forEach(note -> {
@@ -140,7 +133,6 @@ class SplitRowGroupTest {
     @Test
     void aTaskReadsTheStartOfALargeRowGroupItself(@TempDir Path directory) {
         int rows = 60_000;
-        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
         try (EngineSession session = EngineSession.builder()
                 .master("local[2]")
                 .config("evenkeel.default.parallelism", "1")
@@ -150,11 +142,7 @@ class SplitRowGroupTest {
             ParquetFiles.write(session.range(0, rows).map(Note::of).coalesce(1), path)
                     .rowGroupSize(ByteSize.ofMib(5))
                     .saveRecords(Note.class);
-            session.addListener(event -> {
-                if (event instanceof EngineEvent.TaskEnded ended) {
-                    ends.add(ended);
-                }
-            });
+            recordTaskEnds(session);
 
             assertThat(ParquetFiles.read(session, path)
                             .records(Note.class)
@@ -179,7 +167,6 @@ class SplitRowGroupTest {
     void aSelectiveFilterMakesNoStragglersOfEqualTasks(@TempDir Path directory) {
         int files = 6;
         long rowsPerFile = 200_000;
-        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
         try (EngineSession session = EngineSession.builder()
                 .master("local[2]")
                 .config("evenkeel.default.parallelism", String.valueOf(files))
@@ -189,11 +176,7 @@ class SplitRowGroupTest {
             String path = directory.resolve("readings").toString();
             ParquetFiles.write(session.range(0, files * rowsPerFile).map(id -> new Reading(id, 3)), path)
                     .saveRecords(Reading.class);
-            session.addListener(event -> {
-                if (event instanceof EngineEvent.TaskEnded ended) {
-                    ends.add(ended);
-                }
-            });
+            recordTaskEnds(session);
 
             assertThat(ParquetFiles.read(session, path)
                             .records(Reading.class)
@@ -204,5 +187,13 @@ class SplitRowGroupTest {
         assertThat(ends)
                 .hasSizeGreaterThanOrEqualTo(files)
                 .noneMatch(end -> end.task().attempt().isSubtask());
+    }
+
+    private void recordTaskEnds(EngineSession session) {
+        session.addListener(event -> {
+            if (event instanceof EngineEvent.TaskEnded ended) {
+                ends.add(ended);
+            }
+        });
     }
 }

@@ -168,7 +168,7 @@ public final class StragglerDetector {
         }
         long least = load.settings().minRemainingNanos();
         long projected = (long) (nanosPerRow(waits) * Math.max(0, remaining));
-        long spent = remaining < 0 || projected >= least ? (waits ? wall : cpu).spentNanos() : 0;
+        long spent = remaining < 0 || projected >= least ? spentNanos(waits) : 0;
         if (remaining < MANY_ROWS && projected < least && spent / UNKNOWN_REMAINDER < least) {
             return Optional.empty();
         }

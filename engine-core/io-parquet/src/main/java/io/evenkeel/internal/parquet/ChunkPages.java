@@ -103,12 +103,12 @@ final class ChunkPages {
             if (offset < 0) {
                 noteUnshared(header.count(PLAIN_BYTES));
             }
-            require(length);
-            PageBytes compressed = read.part(length);
             if (kind == DATA || kind == DICTIONARY || kind == DATA_V2) {
-                verify(header, compressed);
+                PageBytes compressed = verifiedContent(header);
                 return new Page(kind, header.struct(OF_KIND + kind), compressed, header.count(PLAIN_BYTES), offset);
             }
+            require(length);
+            read.take(length);
         }
     }
 
@@ -145,9 +145,7 @@ final class ChunkPages {
         int plainBytes = header.count(PLAIN_BYTES);
         long start = offset();
         byte[] bytes = pages.get(start, () -> {
-            require(length);
-            PageBytes compressed = read.part(length);
-            verify(header, compressed);
+            PageBytes compressed = verifiedContent(header);
             byte[] loaded = new byte[Math.addExact(plainBytes, Slices.SLACK)];
             PageCodecs.decompress(codec, compressed.array(), compressed.position(), length, loaded, plainBytes);
             return loaded;
@@ -189,7 +187,11 @@ final class ChunkPages {
         read = new PageBytes(buffer, 0, kept + more);
     }
 
-    private void verify(ThriftStruct header, PageBytes compressed) throws IOException {
+    /** Reads the stored bytes of the page whose header was just read. */
+    private PageBytes verifiedContent(ThriftStruct header) throws IOException {
+        int length = header.count(PACKED_BYTES);
+        require(length);
+        PageBytes compressed = read.part(length);
         if (header.has(CHECKSUM)) {
             checksum.reset();
             checksum.update(compressed.array(), compressed.position(), compressed.remaining());
@@ -198,6 +200,7 @@ final class ChunkPages {
                         + "page integrity, CRC checksum verification failed");
             }
         }
+        return compressed;
     }
 
     /** Returns the decompressed content of a page other than one of version 2. */

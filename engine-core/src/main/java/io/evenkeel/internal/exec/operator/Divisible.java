@@ -3,9 +3,8 @@ package io.evenkeel.internal.exec.operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Records} that can hand off their next rows without creating them. A caller that has detached rows
- * reads further ones only after it has finished all slices. Confined to the task's
- * thread.
+ * {@link Records} that can hand off their next rows without creating them. A caller that has detached rows reads
+ * further ones only after it has finished all slices. Confined to the task's thread.
  */
 public interface Divisible {
 
