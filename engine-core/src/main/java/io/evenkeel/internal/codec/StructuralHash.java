@@ -150,6 +150,42 @@ public final class StructuralHash {
         return finish(step(hash, charsOf(last)));
     }
 
+    /** Returns the hash of the string that {@link Utf8Strings} has encoded in a range, without creating it. */
+    static long hashUtf8(byte[] bytes, int start, int end) {
+        long hash = START ^ Utf8Chars.count(bytes, start, end);
+        long pending = 0; // the chars that do not fill a step yet
+        int bits = 0;
+        int lowSurrogate = 0;
+        for (int at = start; at < end || lowSurrogate != 0; ) {
+            int four = lowSurrogate == 0 && end - at >= Integer.BYTES ? (int) INTS.get(bytes, at) : -1;
+            if ((four & 0x80808080) == 0) {
+                long chars = charsOf(four);
+                hash = step(hash, pending << -bits | chars >>> bits);
+                pending = chars & ~(-1L << bits);
+                at += Integer.BYTES;
+                continue;
+            }
+            int next = lowSurrogate;
+            lowSurrogate = 0;
+            if (next == 0) {
+                next = Utf8Chars.codePointAt(bytes, at);
+                at += Utf8Chars.lengthAt(bytes[at]);
+                if (!Character.isBmpCodePoint(next)) {
+                    lowSurrogate = Character.lowSurrogate(next);
+                    next = Character.highSurrogate(next);
+                }
+            }
+            pending = pending << Character.SIZE | next;
+            bits += Character.SIZE;
+            if (bits == Long.SIZE) {
+                hash = step(hash, pending);
+                pending = 0;
+                bits = 0;
+            }
+        }
+        return finish(bits == 0 ? hash : step(hash, pending));
+    }
+
     /** Returns four bytes as four chars. */
     private static long charsOf(int bytes) {
         long chars = bytes & 0xFFFFFFFFL;

@@ -244,7 +244,7 @@ public final class Utf8Strings {
     public static long hash(byte[] bytes, int start, int end, boolean isAscii) {
         return isAscii
                 ? StructuralHash.hashNarrowString(bytes, start, end - start)
-                : StructuralHash.hashString(decodeCodePoints(bytes, start, end));
+                : StructuralHash.hashUtf8(bytes, start, end);
     }
 
     /** Appends the row encoding of the string that fills a range. */

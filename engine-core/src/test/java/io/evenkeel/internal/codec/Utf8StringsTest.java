@@ -73,6 +73,15 @@ class Utf8StringsTest {
         ByteWriter out = new ByteWriter(0);
         Utf8Strings.encode(text, out);
         byte[] bytes = out.toByteArray();
+        assertThat(Utf8Chars.count(bytes, 0, bytes.length)).isEqualTo(text.length());
+        for (int index = -1; index <= Math.min(text.length() + 1, 50); index++) {
+            boolean isBoundary = index >= 0
+                    && index <= text.length()
+                    && (index == 0 || text.codePointAt(index - 1) <= Character.MAX_VALUE);
+            int position = Utf8Chars.position(index, bytes, 0, bytes.length);
+            assertThat(position < 0 ? null : Utf8Strings.decode(bytes, 0, position))
+                    .isEqualTo(isBoundary ? text.substring(0, index) : null);
+        }
         boolean isValid = StandardCharsets.UTF_8.newEncoder().canEncode(text);
         assertThat(Utf8Strings.isValid(bytes, 0, bytes.length)).isEqualTo(isValid);
         assertThat(Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))).isEqualTo(isValid);

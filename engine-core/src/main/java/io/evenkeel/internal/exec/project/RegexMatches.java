@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.Utf8Chars;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.MatchMode;
 import io.evenkeel.internal.lambda.Value;
@@ -133,9 +134,8 @@ final class RegexMatches {
         }
         for (int bound = 0; bound < width; bound++) {
             int index = !isFound ? -1 : bound % 2 == 0 ? matcher.start(bound / 2) : matcher.end(bound / 2);
-            bounds[at + bound] = index < 0 || string.length() == strings.length(id)
-                    ? index
-                    : offsetOf(index, strings.array(), strings.start(id));
+            bounds[at + bound] =
+                    index < 0 || string.length() == strings.length(id) ? index : offsetOf(index, strings, id);
         }
     }
 
@@ -143,16 +143,10 @@ final class RegexMatches {
      * Returns the length in UTF-8 of the first chars of a string. Ends the evaluation if they end within a surrogate
      * pair.
      */
-    private static int offsetOf(int chars, byte[] bytes, int start) {
-        int at = start;
-        int left = chars;
-        while (left > 0) {
-            int length = Math.max(1, Integer.numberOfLeadingZeros(~bytes[at] << 24));
-            at += length;
-            left -= length == 4 ? 2 : 1;
-        }
-        NotVectorizableException.unless(left == 0);
-        return at - start;
+    private static int offsetOf(int chars, Dictionary strings, int id) {
+        int position = Utf8Chars.position(chars, strings.array(), strings.start(id), strings.start(id + 1));
+        NotVectorizableException.unless(position >= 0);
+        return position - strings.start(id);
     }
 
     private void markPresent(int bound, Selection selection, long[] into) {

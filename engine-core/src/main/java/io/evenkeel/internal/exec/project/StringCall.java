@@ -28,6 +28,8 @@ final class StringCall implements ColumnFunction {
     private static final int ROWS_PER_CALL = 4;
 
     private final StringKernels.Kernel kernel;
+    /** The kernel of a method for strings that are not ASCII; null if there is none. */
+    private final StringKernels.@Nullable Kernel utf8Kernel;
 
     /** Which word of a logical type it computes. */
     private final boolean isSecondWord;
@@ -55,6 +57,7 @@ final class StringCall implements ColumnFunction {
             ExpressionCompiler compiler, Expression call, StringKernels.Kernel kernel, boolean isSecondWord) {
         this.isSecondWord = isSecondWord;
         this.kernel = kernel;
+        this.utf8Kernel = Utf8Kernels.of(call, kernel);
         this.declined = compiler.resources.declined;
         this.program = compiler.program;
         this.strings = compiler.word(TimeParsers.parserOf(call).operands().get(0));
@@ -122,10 +125,11 @@ final class StringCall implements ColumnFunction {
                 into[row] = into[before]; // as for the elements of one row after an unnest
                 continue;
             }
-            long word = method == null || values.isAscii(id)
-                    ? kernel.apply(values.array(), values.start(id), values.start(id + 1), (int) firsts[row], (int)
-                            seconds[row])
-                    : StringKernels.DECLINED;
+            StringKernels.Kernel chosen = method == null || values.isAscii(id) ? kernel : utf8Kernel;
+            long word = chosen == null
+                    ? StringKernels.DECLINED
+                    : chosen.apply(values.array(), values.start(id), values.start(id + 1), (int) firsts[row], (int)
+                            seconds[row]);
             into[row] = word == StringKernels.DECLINED
                     ? call(registers, row, made)
                     : made == null ? word : add(values.array(), word, made);

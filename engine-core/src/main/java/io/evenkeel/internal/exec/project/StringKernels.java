@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.Utf8Chars;
+import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.ByteSearch;
@@ -8,7 +10,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of {@link String} that run on bytes. Stateless. */
+/** The methods of {@link String} that run on the bytes of ASCII strings; {@link Utf8Kernels} adapts them to others. Stateless. */
 final class StringKernels {
     /** The result of a kernel that leaves a string to the method itself. */
     static final long DECLINED = Long.MIN_VALUE;
@@ -93,18 +95,18 @@ final class StringKernels {
         return code >= 0 && code <= Byte.MAX_VALUE ? code : -1;
     }
 
-    /** Returns the bytes of a constant string of ASCII; none for any other value. */
-    private static byte[] asciiBytes(Value value) {
+    /** Returns the UTF-8 of a constant string without unpaired surrogates; none for any other value. */
+    private static byte[] constantBytes(Value value) {
         return value instanceof Value.Captured constant
                         && constant.object() instanceof String text
-                        && text.matches("\\p{ASCII}+")
-                ? text.getBytes(StandardCharsets.US_ASCII)
+                        && StandardCharsets.UTF_8.newEncoder().canEncode(text)
+                ? text.getBytes(StandardCharsets.UTF_8)
                 : new byte[0];
     }
 
     private static @Nullable Kernel equalsIgnoreCase(Value value) {
-        byte[] wanted = asciiBytes(value);
-        if (wanted.length == 0) {
+        byte[] wanted = constantBytes(value);
+        if (wanted.length == 0 || !Utf8Strings.isAscii(wanted, 0, wanted.length)) {
             return null;
         }
         return (bytes, start, end, first, second) -> {
@@ -116,24 +118,21 @@ final class StringKernels {
         };
     }
 
-    /** Returns the search for a constant string of ASCII that is not empty; null for any other value. */
+    /** Returns the search for a constant string that is not empty; null for any other value. */
     private static @Nullable Kernel indexOf(Value value) {
-        byte[] wanted = asciiBytes(value);
+        byte[] wanted = constantBytes(value);
         if (wanted.length == 0) {
             return null;
         }
         return (bytes, start, end, first, from) -> {
-            int at = find(bytes, start + Math.max(0, Math.min(from, end - start)), end, wanted[0]);
-            while (at < end && !Arrays.equals(bytes, at, Math.min(end, at + wanted.length), wanted, 0, wanted.length)) {
-                at = find(bytes, at + 1, end, wanted[0]);
-            }
-            return at == end ? -1 : at - start;
+            int at = ByteSearch.find(wanted, bytes, start + Math.max(0, Math.min(from, end - start)), end);
+            return at < 0 ? -1 : at - start;
         };
     }
 
     /** Works like {@link #indexOf} for the last occurrence. */
     private static @Nullable Kernel lastIndexOf(Value value) {
-        byte[] wanted = asciiBytes(value);
+        byte[] wanted = constantBytes(value);
         if (wanted.length == 0) {
             return null;
         }
@@ -169,10 +168,10 @@ final class StringKernels {
     private static long trim(byte[] bytes, int start, int end) {
         int from = start;
         int to = end;
-        while (from < to && bytes[from] <= ' ') {
+        while (from < to && Byte.toUnsignedInt(bytes[from]) <= ' ') {
             from++;
         }
-        while (from < to && bytes[to - 1] <= ' ') {
+        while (from < to && Byte.toUnsignedInt(bytes[to - 1]) <= ' ') {
             to--;
         }
         return range(from, to);
@@ -181,11 +180,11 @@ final class StringKernels {
     private static long strip(byte[] bytes, int start, int end) {
         int from = start;
         int to = end;
-        while (from < to && Character.isWhitespace(bytes[from])) {
-            from++;
+        while (from < to && Character.isWhitespace(Utf8Chars.codePointAt(bytes, from))) {
+            from += Utf8Chars.lengthAt(bytes[from]);
         }
-        while (from < to && Character.isWhitespace(bytes[to - 1])) {
-            to--;
+        while (from < to && Character.isWhitespace(Utf8Chars.codePointAt(bytes, Utf8Chars.previous(bytes, to)))) {
+            to = Utf8Chars.previous(bytes, to);
         }
         return range(from, to);
     }

@@ -47,6 +47,9 @@ final class VectorizedStringsTest {
                 text -> text.lastIndexOf('/'),
                 text -> text.lastIndexOf("//") + 100 * text.lastIndexOf("/123456789"),
                 text -> text.indexOf("/|", text.length() % 5 - 1),
+                text -> text.indexOf("ß/") + 100 * text.lastIndexOf("😀") + 10_000 * text.indexOf("€", 1),
+                text -> text.substring(text.length() / 3, text.length() - 1),
+                text -> text.charAt(text.length() / 2),
                 text -> text.replace("[", "").replace("", "_"),
                 text -> text.replaceAll("[/ ]*", "-"),
                 text -> text.replaceAll("^\\W|\\d+$", ""),
@@ -62,8 +65,25 @@ final class VectorizedStringsTest {
                 text -> text.split("/")[1],
                 text -> text.split("/", 2)[1],
                 text -> text.split("\\|", -1)[1]);
-        List<String> pieces =
-                List.of("/", "/", "|", " ", "\1", "\37", "@AZ[", "`az{", "0", "7", "123456789", "-", "ß", "😀");
+        List<String> pieces = List.of(
+                "/",
+                "/",
+                "|",
+                " ",
+                "\1",
+                "\37",
+                "@AZ[",
+                "`az{",
+                "0",
+                "7",
+                "123456789",
+                "-",
+                "ß",
+                "😀",
+                "€",
+                "\u3000",
+                "\u00a0",
+                "\ud83d");
         Random random = new Random(1);
         List<String> strings = Stream.generate(() -> random.ints(random.nextInt(6), 0, pieces.size())
                         .mapToObj(pieces::get)
@@ -104,12 +124,28 @@ final class VectorizedStringsTest {
         assertThat(isVectorized(strings, String::trim)).isTrue();
 
         ColumnRows others = columns(strings.stream().map(text -> text + "é").toList());
-        VectorizedFunction length = VectorizedFunction.of(
-                others.records().form(), text -> ((String) text).length(), new RowForm.Column(0, int.class), 0);
+        VectorizedFunction hash = VectorizedFunction.of(
+                others.records().form(), text -> ((String) text).hashCode(), new RowForm.Column(0, int.class), 0);
         int[] all = IntStream.range(0, others.size()).toArray();
-        assertThat(Stream.generate(() -> length.compute(others.columns(), all.length, all, all.length) != null)
+        assertThat(Stream.generate(() -> hash.compute(others.columns(), all.length, all, all.length) != null)
                         .limit(3))
                 .containsExactly(true, true, false);
+    }
+
+    @Test
+    void stringsOfAnyScriptAreCutWithoutCalls() throws Exception {
+        List<String> urls = IntStream.range(0, 4_000)
+                .mapToObj(row -> "\u2003https://книги.example/😀/货-" + row + "?café=" + row + " ")
+                .toList();
+        List<SerializableFunction<String, ?>> functions = List.of(
+                url -> url.substring(0, url.indexOf('?')),
+                url -> url.substring(url.indexOf("café=", 3) + 5).trim(),
+                url -> url.strip().length(),
+                url -> url.charAt(url.lastIndexOf('/') + 1));
+
+        for (SerializableFunction<String, ?> function : functions) {
+            assertThat(isVectorized(urls, function)).isTrue();
+        }
     }
 
     @Test
