@@ -65,7 +65,7 @@ final class BigNumberCodecs {
         @Override
         public void write(BigDecimal value, ByteWriter out) {
             out.writeVarInt(value.scale());
-            if (value.precision() > LogicalType.MAX_DECIMAL_DIGITS) {
+            if (value.precision() > DecimalWords.MAX_DIGITS) {
                 writeInteger(value.unscaledValue(), out);
                 return;
             }

@@ -8,15 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable class whose values are stored in one or two primitive columns: dates, timestamps, durations, UUIDs, enums
- * and decimals. Equal values have equal words. A value that does not {@linkplain #fits fit}, which is a decimal of more
- * than 18 digits, has the words 0 and is stored in a further column of encoded values.
+ * and decimals. Equal values have equal words. A value that does not {@linkplain #fits fit}, which is a decimal that
+ * is too long for {@link DecimalWords}, has the words 0 and is stored in a further column of encoded values.
  *
  * <p>The words exist only within a session. Stored formats use the codecs. There is one instance per class. Immutable.
  */
 public abstract class LogicalType {
-
-    /** The most digits of a decimal that is stored in words. */
-    public static final int MAX_DECIMAL_DIGITS = 18;
 
     private static final ClassValue<Optional<LogicalType>> TYPES = new ClassValue<>() {
         @Override

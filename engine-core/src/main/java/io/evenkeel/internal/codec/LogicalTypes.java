@@ -276,7 +276,7 @@ final class LogicalTypes {
         }
     }
 
-    /** The unscaled value and the scale, so 1.0 and 1.00 differ as they do for {@link BigDecimal#equals}. */
+    /** The {@link DecimalWords}, so 1.0 and 1.00 differ as they do for {@link BigDecimal#equals}. */
     private static final class OfDecimal extends LogicalType {
 
         OfDecimal() {
@@ -290,24 +290,23 @@ final class LogicalTypes {
 
         @Override
         public boolean fits(Object value) {
-            return value.getClass() == BigDecimal.class && ((BigDecimal) value).precision() <= MAX_DECIMAL_DIGITS;
+            return value.getClass() == BigDecimal.class && DecimalWords.fits((BigDecimal) value);
         }
 
         @Override
         public long first(Object value) {
-            BigDecimal decimal = (BigDecimal) value;
-            return decimal.scaleByPowerOfTen(decimal.scale())
-                    .longValue(); // unlike unscaledValue(), needs no BigInteger
+            return DecimalWords.unscaledOf((BigDecimal) value);
         }
 
         @Override
         public long second(Object value) {
-            return ((BigDecimal) value).scale();
+            return DecimalWords.scaleWordOf((BigDecimal) value);
         }
 
         @Override
         public Object make(long first, long second) {
-            return BigDecimal.valueOf(first, (int) second);
+            assert DecimalWords.canonicalScaleWord(first, second) == second : "the words are not canonical";
+            return DecimalWords.toDecimal(first, second);
         }
 
         @Override

@@ -99,7 +99,7 @@ public final class SqlKeys {
 
     /** Returns the key of a single value that is only compared with others of its class. */
     public static Object ofScalar(Object value) {
-        return value instanceof BigDecimal decimal ? WideDecimals.strip(decimal) : SqlOrder.asInstant(value);
+        return value instanceof BigDecimal decimal ? DecimalWords.strip(decimal) : SqlOrder.asInstant(value);
     }
 
     /** Returns the key of any value. */
@@ -218,7 +218,7 @@ public final class SqlKeys {
     }
 
     private static Object ofDecimal(BigDecimal decimal) {
-        BigDecimal stripped = WideDecimals.strip(decimal);
+        BigDecimal stripped = DecimalWords.strip(decimal);
         long digits = (long) stripped.precision() - stripped.scale();
         boolean isLong = stripped.scale() <= 0
                 && (digits < LONG_DIGITS

@@ -1,12 +1,11 @@
 package io.evenkeel.internal.codegen;
 
-import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.Optional;
 public final class RowColumns {
 
     /** @param flag the column of the null flag, or -1 */
-    private record Decimals(int flag, RowForm.Logical words, int scale, long bound) {}
+    private record Decimals(int flag, RowForm.Logical words, int scale, int precision) {}
 
     private final List<Decimals> decimals;
 
@@ -40,12 +39,11 @@ public final class RowColumns {
             if (type.precision() > 0
                     && present instanceof RowForm.Logical words
                     && words.valueType() == BigDecimal.class) {
-                int digits = Math.min(type.precision(), LogicalType.MAX_DECIMAL_DIGITS);
                 decimals.add(new Decimals(
                         part instanceof RowForm.OrNull nullable ? nullable.number() : -1,
                         words,
                         type.scale(),
-                        BigInteger.TEN.pow(digits).longValueExact()));
+                        type.precision()));
             } else if (!(part instanceof RowForm.Unread
                     || SchemaRowCode.hasType(part, type)
                     || (present instanceof RowForm.Column && SchemaRowCode.isReadAsDeclared(type)))) {
@@ -63,11 +61,9 @@ public final class RowColumns {
             Vector overflow = columns[column.words().overflow()];
             for (int row = 0; row < count; row++) {
                 int at = positions[row];
-                long digits = unscaled.get(at);
                 boolean fits = overflow.get(at) == 0
-                        && scales.get(at) == column.scale()
-                        && digits < column.bound()
-                        && digits > -column.bound();
+                        && DecimalWords.scale(scales.get(at)) == column.scale()
+                        && DecimalWords.hasPrecision(unscaled.get(at), scales.get(at), column.precision());
                 if (!fits && (column.flag() < 0 || columns[column.flag()].get(at) != 0)) {
                     return false;
                 }

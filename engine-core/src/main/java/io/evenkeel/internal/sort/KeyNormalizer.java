@@ -1,9 +1,9 @@
 package io.evenkeel.internal.sort;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -238,18 +238,16 @@ final class KeyNormalizer {
         if (unscaled >= LONG_DECIMAL || unscaled <= -LONG_DECIMAL) {
             writeMagnitude(
                     Long.toUnsignedString(Math.abs(unscaled)),
-                    (int) keys.column(column + 1).get(row),
+                    DecimalWords.storedScale(keys.column(column + 1).get(row)),
                     out);
         } else if (unscaled != 0) {
-            writeMagnitude(Math.abs(unscaled), (int) keys.column(column + 1).get(row), out);
+            writeMagnitude(
+                    Math.abs(unscaled),
+                    DecimalWords.storedScale(keys.column(column + 1).get(row)),
+                    out);
         } else if (keys.column(column + 2).value(row) instanceof BigDecimal large && large.signum() != 0) {
             signum = large.signum();
-            BigDecimal narrow = WideDecimals.narrow(large);
-            if (narrow == null) {
-                writeMagnitude(large.unscaledValue().abs().toString(), large.scale(), out);
-            } else {
-                writeMagnitude(Math.abs(narrow.unscaledValue().longValue()), narrow.scale(), out);
-            }
+            writeMagnitude(large.unscaledValue().abs().toString(), large.scale(), out);
         } else {
             out.writeByte(ZERO);
         }
@@ -260,7 +258,7 @@ final class KeyNormalizer {
 
     /** Writes a positive number of at most 18 digits. */
     private static void writeMagnitude(long unscaled, int scale, ByteWriter out) {
-        int digits = WideDecimals.digits(unscaled);
+        int digits = DecimalWords.digits(unscaled);
         writeExponent((long) digits - scale, out);
         long rest = digits % 2 == 0 ? unscaled : 10 * unscaled;
         int pairs = (digits + 1) / 2;

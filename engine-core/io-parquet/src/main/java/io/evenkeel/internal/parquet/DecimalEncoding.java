@@ -1,7 +1,7 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.format.file.FieldValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -44,7 +44,7 @@ final class DecimalEncoding {
 
     /** @throws IllegalArgumentException if the value does not fit */
     void add(BigDecimal value) {
-        if (!WORDS.fits(value) || !add(WORDS.first(value), value.scale())) {
+        if (!WORDS.fits(value) || !add(WORDS.first(value), WORDS.second(value))) {
             BigInteger unscaled = unscaled(value);
             store(unscaled.shiftRight(Long.SIZE).longValue(), unscaled.longValue(), value.scale());
         }
@@ -53,24 +53,26 @@ final class DecimalEncoding {
     /** Works like {@link StoredScalar.Words#add}. */
     int addAll(FieldValues values, int from, int to) {
         int row = from;
-        while (row < to && (values.isNull(row) || add(values.first(row), (int) values.second(row)))) {
+        while (row < to && (values.isNull(row) || add(values.first(row), values.second(row)))) {
             row++;
         }
         return row;
     }
 
-    /** Adds a value if appending up to 18 zeros gives it the column's scale, and it then fits. Returns whether it did. */
-    private boolean add(long unscaled, int valueScale) {
-        long zeros = (long) scale - valueScale;
-        if (zeros < 0 || zeros > Math.min(precision, LONG_DIGITS)) {
+    /** Adds the words of a value if up to 18 zeros more or fewer give it the column's scale, and it then fits. Returns whether it did. */
+    private boolean add(long digits, long scaleWord) {
+        long missing = (long) scale - DecimalWords.storedScale(scaleWord);
+        if (missing < -LONG_DIGITS || missing > Math.min(precision, LONG_DIGITS)) {
             return false;
         }
-        long limit = WideDecimals.powerOfTen(Math.min(precision - (int) zeros, LONG_DIGITS));
+        long unscaled = missing < 0 ? DecimalWords.rescale(digits, (int) missing) : digits; // NONE exceeds any limit
+        int zeros = (int) Math.max(missing, 0);
+        long limit = DecimalWords.powerOfTen(Math.min(precision - zeros, LONG_DIGITS));
         if (unscaled >= limit || unscaled <= -limit) {
             return false;
         }
-        long factor = WideDecimals.powerOfTen((int) zeros);
-        store(Math.multiplyHigh(unscaled, factor), unscaled * factor, valueScale);
+        long factor = DecimalWords.powerOfTen(zeros);
+        store(Math.multiplyHigh(unscaled, factor), unscaled * factor, DecimalWords.scale(scaleWord));
         return true;
     }
 

@@ -1,11 +1,10 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.vector.Words;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class WordDecodings {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long SECONDS_PER_DAY = 86_400;
-    private static final long DECIMAL_BOUND = 1_000_000_000_000_000_000L;
 
     private WordDecodings() {}
 
@@ -105,42 +103,33 @@ final class WordDecodings {
                 parser.parse(bytes, start, length, first, second, at) && first[at] >= bound;
     }
 
-    /** Returns the conversion of a decimal column to a scale of at most its own, or null if there is none. */
+    /** Returns the conversion of a decimal column to a scale, or null if there is none. */
     static @Nullable WordParser decimal(PrimitiveType column, int scale) {
-        int dropped = ((DecimalLogicalTypeAnnotation) column.getLogicalTypeAnnotation()).getScale() - scale;
-        if (dropped < 0 || dropped > LogicalType.MAX_DECIMAL_DIGITS) {
+        int digits = ((DecimalLogicalTypeAnnotation) column.getLogicalTypeAnnotation()).getScale();
+        if (!DecimalWords.storesWide(digits, scale)) {
             return null;
         }
         PrimitiveTypeName physical = column.getPrimitiveTypeName();
-        return new Decimals(
-                physical == PrimitiveTypeName.INT32 || physical == PrimitiveTypeName.INT64,
-                scale,
-                dropped,
-                BigInteger.TEN.pow(dropped).longValueExact(),
-                BigInteger.valueOf(5)
-                        .pow(dropped)
-                        .modInverse(BigInteger.ONE.shiftLeft(Long.SIZE))
-                        .longValue());
+        return new Decimals(physical == PrimitiveTypeName.INT32 || physical == PrimitiveTypeName.INT64, digits, scale);
     }
 
-    /**
-     * Reads integers of up to 128 bits, and drops trailing zeros. An exact division by 10^k is a shift by k and a multiplication
-     * by the inverse of 5^k modulo 2^64. Multiplying back shows whether it was exact.
-     */
-    private record Decimals(boolean isLittleEndian, int scale, int dropped, long divisor, long inverse)
-            implements WordParser {
+    /** Reads integers of up to 128 bits, which have some digits after the point. */
+    private record Decimals(boolean isLittleEndian, int digits, int scale) implements WordParser {
 
-        /** The usual values have at most eight bytes, and keep their scale. */
+        /** The usual values have at most eight bytes, and keep their small scale. */
         @Override
         public int parseAll(Slices slices, int from, int to, long[] unscaled, long[] scales, int at) {
             byte[] bytes = slices.bytes();
             int[] starts = slices.starts();
             int[] lengths = slices.lengths();
             int row = from;
-            for (int end = dropped == 0 ? to : from; row < end; row++) {
+            for (int end = digits == scale && scale <= DecimalWords.MAX_PLAIN_SCALE ? to : from; row < end; row++) {
                 int length = lengths[row];
                 long value = leading(Words.get(bytes, starts[row]), length);
-                if (length < 1 || length > Long.BYTES || value >= DECIMAL_BOUND || value <= -DECIMAL_BOUND) {
+                if (length < 1
+                        || length > Long.BYTES
+                        || value > DecimalWords.MAX_UNSCALED
+                        || value < -DecimalWords.MAX_UNSCALED) {
                     break;
                 }
                 unscaled[at + row] = value;
@@ -163,13 +152,7 @@ final class WordDecodings {
             long leading = leading(Words.get(bytes, start), length);
             long high = length > Long.BYTES ? leading : leading >> (Long.SIZE - 1);
             long low = length > Long.BYTES ? Long.reverseBytes(Words.get(bytes, start + length - Long.BYTES)) : leading;
-            long quotient = dropped == 0 ? low : (low >>> dropped | high << -dropped) * inverse;
-            unscaled[at] = quotient;
-            scales[at] = scale;
-            return quotient * divisor == low
-                    && Math.multiplyHigh(quotient, divisor) == high
-                    && quotient < DECIMAL_BOUND
-                    && quotient > -DECIMAL_BOUND;
+            return DecimalWords.store(high, low, digits, scale, unscaled, scales, at);
         }
     }
 }

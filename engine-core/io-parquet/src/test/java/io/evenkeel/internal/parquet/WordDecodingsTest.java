@@ -2,6 +2,7 @@ package io.evenkeel.internal.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.WordParser;
@@ -46,6 +47,7 @@ class WordDecodingsTest {
             check(BigDecimal.class, "int64 a (DECIMAL(18,4))", 8, random);
             for (int length = 1; length <= 17; length++) {
                 check(BigDecimal.class, "binary a (DECIMAL(40,3))", length, random);
+                check(BigDecimal.class, "binary a (DECIMAL(40,18))", length, random);
             }
         });
     }
@@ -90,12 +92,14 @@ class WordDecodingsTest {
             WordParser parser =
                     Objects.requireNonNull(WordDecodings.decimal(column("binary a (DECIMAL(38,18))"), scale));
             long[] first = new long[1];
+            long[] second = new long[1];
+            BigDecimal expected = BigDecimal.valueOf(unscaled, scale);
             for (int excess = 1; excess >= 0; excess--) {
                 byte[] bytes = stored.add(BigInteger.valueOf(excess)).toByteArray();
-                assertThat(parser.parse(Arrays.copyOf(bytes, 64), 0, bytes.length, first, new long[1], 0))
+                assertThat(parser.parse(Arrays.copyOf(bytes, 64), 0, bytes.length, first, second, 0))
                         .isEqualTo(excess == 0);
             }
-            assertThat(first[0]).isEqualTo(unscaled);
+            assertThat(DecimalWords.toDecimal(first[0], second[0])).isEqualTo(expected);
         });
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
@@ -90,8 +91,7 @@ final class BestRanks {
             return second != RankColumn.NULL;
         } else if (areDecimals && second != bestSecond) {
             return precedes(
-                    BigDecimal.valueOf(first, (int) second).compareTo(BigDecimal.valueOf(bestFirst, (int) bestSecond)),
-                    0);
+                    DecimalWords.toDecimal(first, second).compareTo(DecimalWords.toDecimal(bestFirst, bestSecond)), 0);
         }
         return first == bestFirst ? precedes(second, bestSecond) : precedes(first, bestFirst);
     }

@@ -1,10 +1,11 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import java.math.BigDecimal;
 
 /**
  * Counts and sums decimals exactly, and skips nulls. The sum has the largest scale of its terms. A state is an array of
- * three {@code Long}s (count, unscaled sum, scale), followed by a {@link BigDecimal} if a part of the sum did not fit
+ * three {@code Long}s (the count, and the {@link DecimalWords} of the sum), followed by a {@link BigDecimal} if a part of the sum did not fit
  * them. Immutable.
  */
 public record DecimalCombiner() implements Combiner<Object, Object[]> {
@@ -16,8 +17,8 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
 
     private static Object[] state(long count, BigDecimal sum) {
         return GroupedDecimals.DECIMAL.fits(sum)
-                ? new Object[] {count, GroupedDecimals.DECIMAL.first(sum), (long) sum.scale()}
-                : new Object[] {count, 0L, (long) sum.scale(), sum};
+                ? new Object[] {count, GroupedDecimals.DECIMAL.first(sum), GroupedDecimals.DECIMAL.second(sum)}
+                : new Object[] {count, 0L, GroupedDecimals.neutralScaleWord(sum), sum};
     }
 
     @Override
@@ -39,7 +40,7 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
     /** Returns the sum of a state. */
     public static BigDecimal sum(Object state) {
         Object[] parts = (Object[]) state;
-        BigDecimal sum = BigDecimal.valueOf(NumberCombiner.word(state, 1), (int) NumberCombiner.word(state, 2));
+        BigDecimal sum = DecimalWords.toDecimal(NumberCombiner.word(state, 1), NumberCombiner.word(state, 2));
         return parts.length > GroupedWords.WIDTH ? sum.add((BigDecimal) parts[GroupedWords.WIDTH]) : sum;
     }
 

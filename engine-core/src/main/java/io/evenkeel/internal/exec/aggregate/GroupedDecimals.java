@@ -1,7 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowValues;
@@ -35,29 +35,36 @@ final class GroupedDecimals extends GroupedWords {
         }
         BigDecimal decimal = (BigDecimal) value;
         if (DECIMAL.fits(decimal)) {
-            add(group, 1, DECIMAL.first(decimal), decimal.scale());
+            add(group, 1, DECIMAL.first(decimal), DECIMAL.second(decimal));
         } else {
-            add(group, 1, 0, decimal.scale());
+            add(group, 1, 0, neutralScaleWord(decimal));
             large.merge(group, decimal, BigDecimal::add);
         }
+    }
+
+    /** Returns the scale word of a zero whose addition does not change a decimal. */
+    static long neutralScaleWord(BigDecimal decimal) {
+        return Math.min(decimal.scale(), 0);
     }
 
     /**
      * A term of a smaller scale than the sum takes the same branch as one of the same scale, since prices and {@link BigDecimal#ZERO}
      * alternate unpredictably.
      */
-    private void add(int group, long count, long unscaled, int scale) {
+    private void add(int group, long count, long unscaled, long scaleWord) {
         long[] all = words;
         int at = group * WIDTH;
-        long zeros = all[at + 2] - scale;
+        long zeros = (long) DecimalWords.storedScale(all[at + 2]) - DecimalWords.storedScale(scaleWord);
         boolean isEmpty = all[at] == 0;
         all[at] += count;
         if (isEmpty) {
             all[at + 1] = unscaled;
-            all[at + 2] = scale;
+            all[at + 2] = scaleWord;
             return;
-        } else if (zeros >= 0 && zeros <= LogicalType.MAX_DECIMAL_DIGITS) {
-            long factor = WideDecimals.powerOfTen((int) zeros);
+        } else if (zeros >= 0
+                && zeros <= DecimalWords.MAX_DIGITS
+                && DecimalWords.scale(scaleWord) <= DecimalWords.scale(all[at + 2])) {
+            long factor = DecimalWords.powerOfTen((int) zeros);
             long term = unscaled * factor;
             long present = all[at + 1];
             long sum = present + term;
@@ -67,25 +74,25 @@ final class GroupedDecimals extends GroupedWords {
                 return;
             }
         }
-        addSlowly(group, BigDecimal.valueOf(unscaled, scale));
+        addSlowly(group, DecimalWords.toDecimal(unscaled, scaleWord));
     }
 
     /** Adds a term of a larger scale, or one that overflows the long. */
     private void addSlowly(int group, BigDecimal term) {
         int at = group * WIDTH;
-        BigDecimal sum = BigDecimal.valueOf(words[at + 1], (int) words[at + 2]).add(term);
-        boolean fits = sum.precision() <= LogicalType.MAX_DECIMAL_DIGITS;
+        BigDecimal sum = DecimalWords.toDecimal(words[at + 1], words[at + 2]).add(term);
+        boolean fits = DECIMAL.fits(sum);
         words[at + 1] = fits ? DECIMAL.first(sum) : 0;
-        words[at + 2] = sum.scale();
+        words[at + 2] = fits ? DECIMAL.second(sum) : neutralScaleWord(sum);
         if (!fits) {
             large.merge(group, sum, BigDecimal::add);
         }
     }
 
     @Override
-    void mergeWords(int group, long count, long unscaled, long scale) {
+    void mergeWords(int group, long count, long unscaled, long scaleWord) {
         if (count > 0) {
-            add(group, count, unscaled, (int) scale);
+            add(group, count, unscaled, scaleWord);
         }
     }
 
@@ -152,7 +159,7 @@ final class GroupedDecimals extends GroupedWords {
                 continue;
             }
             if (overflows[at] == 0) {
-                add(id(groups[row]), 1, unscaled[at], (int) scales[at]);
+                add(id(groups[row]), 1, unscaled[at], scales[at]);
             } else {
                 add(id(groups[row]), CombiningLoops.value(late, rows, row));
             }

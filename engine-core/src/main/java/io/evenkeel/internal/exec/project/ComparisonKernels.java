@@ -5,7 +5,7 @@ import static io.evenkeel.internal.lambda.Decision.BELOW;
 import static io.evenkeel.internal.lambda.Decision.EQUAL;
 import static io.evenkeel.internal.lambda.Decision.UNORDERED;
 
-import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Decision.Compared;
 import io.evenkeel.internal.lambda.Decision.Related;
@@ -168,7 +168,8 @@ public final class ComparisonKernels {
             while (sample < count - 1 && words[sample] == 0) {
                 sample++;
             }
-            Optional<Interval> interval = Interval.ofDecimals(constant, scales[sample], sides);
+            Optional<Interval> interval =
+                    Interval.ofDecimals(constant, DecimalWords.storedScale(scales[sample]), sides);
             interval.ifPresent(present -> present.test(words, count, into));
             long scale = interval.isPresent() ? scales[sample] : Long.MIN_VALUE;
             for (int row = 0; row < count; row++) {
@@ -202,8 +203,7 @@ public final class ComparisonKernels {
         /** Returns the unscaled values of one scale; empty if the constant is too far from their range. */
         static Optional<Interval> ofDecimals(BigDecimal constant, long scale, int sides) {
             long shift = scale - constant.scale();
-            if (constant.precision() + shift > LogicalType.MAX_DECIMAL_DIGITS
-                    || shift < -2 * LogicalType.MAX_DECIMAL_DIGITS) {
+            if (constant.precision() + shift > DecimalWords.MAX_DIGITS || shift < -2 * DecimalWords.MAX_DIGITS) {
                 return Optional.empty();
             }
             BigDecimal unscaled = new BigDecimal(constant.unscaledValue(), (int) -shift);

@@ -1,9 +1,12 @@
 package io.evenkeel.internal.exec.project;
 
-import static io.evenkeel.internal.codec.WideDecimals.MAX_UNSCALED;
+import static io.evenkeel.internal.codec.DecimalWords.MAX_SCALE;
+import static io.evenkeel.internal.codec.DecimalWords.MAX_UNSCALED;
+import static io.evenkeel.internal.codec.DecimalWords.scale;
+import static io.evenkeel.internal.codec.DecimalWords.scaleWord;
+import static io.evenkeel.internal.codec.DecimalWords.storedScale;
 
-import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.WideDecimals;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Logical;
@@ -16,11 +19,10 @@ import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles the exact methods of {@link BigDecimal} into arithmetic on unscaled values and scales. The evaluation ends at a
- * result of more than 18 digits, and at a negative scale. Confined to the task's thread.
+ * Compiles the exact methods of {@link BigDecimal} into arithmetic on {@link DecimalWords}. The evaluation ends at a result
+ * that does not fit them, and at a negative scale. Confined to the task's thread.
  */
 final class DecimalKernels {
-    private static final int MAX_SCALE = 64;
 
     /** Up to here an integer is an exact double, so one division rounds it correctly. */
     private static final long MAX_EXACT_DOUBLE = (1L << 52) - 1;
@@ -39,31 +41,32 @@ final class DecimalKernels {
         List<Value> of = expression.operands();
         return switch (expression.signature().replace("BigDecimal", "D")) {
             case "D.valueOf(long)" -> valueOf(of.get(0), program.constant(0));
-            case "D.valueOf(long,int)" -> valueOf(of.get(0), compiler.word(of.get(1)));
-            case "D.add(D,D)" -> aligned(of, (left, right) -> checked(Math.addExact(left, right)));
-            case "D.subtract(D,D)" -> aligned(of, (left, right) -> checked(Math.subtractExact(left, right)));
+            case "D.valueOf(long,int)" -> canonical(valueOf(of.get(0), scaleOperand(of.get(1))));
+            case "D.add(D,D)" -> canonical(aligned(of, (left, right) -> checked(Math.addExact(left, right))));
+            case "D.subtract(D,D)" -> canonical(aligned(of, (left, right) -> checked(Math.subtractExact(left, right))));
             case "D.compareTo(D,D)" -> new Column(order(operand(of.get(0)), operand(of.get(1))), int.class);
             case "D.max(D,D)" -> select(operand(of.get(0)), operand(of.get(1)), -1);
             case "D.min(D,D)" -> select(operand(of.get(0)), operand(of.get(1)), 1);
-            case "D.multiply(D,D)" -> multiply(operand(of.get(0)), operand(of.get(1)));
+            case "D.multiply(D,D)" -> canonical(multiply(operand(of.get(0)), operand(of.get(1))));
             case "D.intValue(D)" -> NumberKernels.cast(program, toLong(of.get(0), RoundingMode.DOWN), int.class);
             case "D.negate(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(-word));
             case "D.abs(D)" -> withDigits(operand(of.get(0)), (word, unused) -> checked(Math.abs(word)));
             case "D.divide(D,D,int,RoundingMode)" ->
-                divide(operand(of.get(0)), operand(of.get(1)), compiler.word(of.get(2)), mode(of.get(3)));
+                canonical(divide(operand(of.get(0)), operand(of.get(1)), scaleOperand(of.get(2)), mode(of.get(3))));
             case "D.divide(D,D,RoundingMode)" -> {
                 Logical dividend = operand(of.get(0));
-                yield divide(dividend, operand(of.get(1)), dividend.second(), mode(of.get(2)));
+                int scale = program.mapWith(dividend.second(), 0, (word, unused) -> scale(word));
+                yield canonical(divide(dividend, operand(of.get(1)), scale, mode(of.get(2))));
             }
             case "D.divide(D,D)" -> divideByPowerOfTen(of.get(0), of.get(1));
             case "D.intValueExact(D)" -> toIntExact(of.get(0));
-            case "D.setScale(D,int,RoundingMode)" -> setScale(of.get(0), compiler.word(of.get(1)), mode(of.get(2)));
-            case "D.setScale(D,int)" -> setScale(of.get(0), compiler.word(of.get(1)), RoundingMode.UNNECESSARY);
+            case "D.setScale(D,int,RoundingMode)" -> setScale(of.get(0), scaleOperand(of.get(1)), mode(of.get(2)));
+            case "D.setScale(D,int)" -> setScale(of.get(0), scaleOperand(of.get(1)), RoundingMode.UNNECESSARY);
             case "D.longValue(D)" -> toLong(of.get(0), RoundingMode.DOWN);
             case "D.longValueExact(D)" -> toLong(of.get(0), RoundingMode.UNNECESSARY);
             case "D.doubleValue(D)" -> toDouble(operand(of.get(0)));
-            case "D.movePointLeft(D,int)" -> movePoint(of, Long::sum);
-            case "D.movePointRight(D,int)" -> movePoint(of, (scale, places) -> scale - places);
+            case "D.movePointLeft(D,int)" -> movePoint(of, 1);
+            case "D.movePointRight(D,int)" -> movePoint(of, -1);
             case Expression.TYPED_DECIMAL + "(D,int,int)" ->
                 typed(of.get(0), (int) ExpressionCompiler.literal(of.get(1)), (int)
                         ExpressionCompiler.literal(of.get(2)));
@@ -73,8 +76,33 @@ final class DecimalKernels {
 
     private Logical operand(Value value) {
         Logical decimal = (Logical) compiler.compile(value);
-        program.require(decimal.second(), 0, MAX_SCALE);
+        program.require(decimal.second(), 0, Integer.MAX_VALUE);
         return decimal;
+    }
+
+    private int scaleOperand(Value value) {
+        int scale = compiler.word(value);
+        program.require(scale, 0, MAX_SCALE);
+        return scale;
+    }
+
+    /** Returns the canonical words of a result. That costs nothing for the usual constant scale words. */
+    private Logical canonical(Logical value) {
+        int unscaled = value.first();
+        int scaleWord = value.second();
+        return decimal(
+                program.mapUnless(
+                        unscaled,
+                        scaleWord,
+                        DecimalWords::isAlwaysCanonical,
+                        unscaled,
+                        (digits, word) -> checked(DecimalWords.canonicalUnscaled(digits, word))),
+                program.mapUnless(
+                        unscaled,
+                        scaleWord,
+                        DecimalWords::isAlwaysCanonical,
+                        scaleWord,
+                        DecimalWords::canonicalScaleWord));
     }
 
     private static RoundingMode mode(Value value) {
@@ -94,9 +122,12 @@ final class DecimalKernels {
     }
 
     private Logical typed(Value decimal, int precision, int scale) {
+        NotVectorizableException.unless(scale >= 0 && scale <= MAX_SCALE);
         Logical value = setScale(decimal, program.constant(scale), RoundingMode.UNNECESSARY);
-        long max = WideDecimals.powerOfTen(Math.min(precision, LogicalType.MAX_DECIMAL_DIGITS)) - 1;
-        program.require(value.first(), -max, max);
+        program.map(value.first(), value.second(), (unscaled, word) -> {
+            NotVectorizableException.unless(DecimalWords.hasPrecision(unscaled, word, precision));
+            return unscaled;
+        });
         return value;
     }
 
@@ -104,6 +135,7 @@ final class DecimalKernels {
         return decimal(program.map(value.first(), value.first(), operation), value.second());
     }
 
+    /** Both the stored scales and the omitted zeros add up, and neither exceeds its byte. */
     private Logical multiply(Logical left, Logical right) {
         return decimal(
                 program.map(left.first(), right.first(), DecimalKernels::product),
@@ -129,9 +161,13 @@ final class DecimalKernels {
         return aligned(operand(operands.get(0)), operand(operands.get(1)), operation);
     }
 
-    /** Applies an operation to the unscaled values of two decimals at the larger of their scales. */
+    /** Applies an operation to the unscaled values of two decimals at the larger of their stored scales. */
     private Logical aligned(Logical left, Logical right, LongBinaryOperator operation) {
-        int scale = program.map(left.second(), right.second(), Math::max);
+        int scale = program.map(
+                left.second(),
+                right.second(),
+                (one, other) ->
+                        scaleWord(Math.max(storedScale(one), storedScale(other)), Math.max(scale(one), scale(other))));
         return decimal(
                 program.map(
                         raised(left.first(), left.second(), scale),
@@ -140,14 +176,19 @@ final class DecimalKernels {
                 scale);
     }
 
-    /** Returns an unscaled value at another scale if that is larger, and otherwise unchanged. */
+    /** Returns an unscaled value at the stored scale of another scale word if that is larger, and otherwise unchanged. */
     private int raised(int unscaled, int scale, int wanted) {
-        int factor = program.map(scale, wanted, (from, to) -> to <= from ? 1 : powerOfTen(to - from));
+        int factor = program.map(
+                scale, wanted, (from, to) -> powerOfTen(Math.max(0, (long) storedScale(to) - storedScale(from))));
+        return multiplied(unscaled, factor);
+    }
+
+    private int multiplied(int unscaled, int factor) {
         return program.mapUnless(unscaled, factor, 1, (word, power) -> power == 1 ? word : product(word, power));
     }
 
+    /** Computes as many digits after the point as the stored scale of a scale word. */
     private Logical divide(Logical dividend, Logical divisor, int scale, RoundingMode mode) {
-        program.require(scale, 0, MAX_SCALE);
         int needed = program.map(scale, divisor.second(), Long::sum);
         return decimal(
                 program.mapUnless(
@@ -170,9 +211,12 @@ final class DecimalKernels {
         int places = constant.object().toString().length() - 1;
         Logical value = operand(dividend);
         int zeros = program.mapWith(value.first(), places, DecimalKernels::trailingZeros);
-        return decimal(
+        return canonical(decimal(
                 program.map(value.first(), zeros, (word, count) -> count == 0 ? word : word / powerOfTen(count)),
-                program.map(value.second(), zeros, (scale, count) -> scale + places - count));
+                program.map(value.second(), zeros, (word, count) -> {
+                    long stored = storedScale(word) + places - count;
+                    return scaleWord(stored, Math.max(stored, scale(word)));
+                })));
     }
 
     private static long trailingZeros(long word, long max) {
@@ -190,7 +234,13 @@ final class DecimalKernels {
     }
 
     private Logical setScale(Value value, int scale, RoundingMode mode) {
-        return divide(operand(value), decimal(program.constant(1), program.constant(0)), scale, mode);
+        Logical decimal = operand(value);
+        int padded = program.map(
+                decimal.second(),
+                scale,
+                (word, wanted) -> scaleWord(
+                        wanted <= DecimalWords.MAX_PLAIN_SCALE ? wanted : Math.min(storedScale(word), wanted), wanted));
+        return canonical(divide(decimal, decimal(program.constant(1), program.constant(0)), padded, mode));
     }
 
     private Column toLong(Value value, RoundingMode mode) {
@@ -199,19 +249,27 @@ final class DecimalKernels {
 
     private Column toDouble(Logical value) {
         return new Column(
-                program.map(value.first(), value.second(), (unscaled, scale) -> {
+                program.map(value.first(), value.second(), (unscaled, word) -> {
                     NotVectorizableException.unless(unscaled >= -MAX_EXACT_DOUBLE && unscaled <= MAX_EXACT_DOUBLE);
-                    return Double.doubleToRawLongBits((double) unscaled / (double) powerOfTen(scale));
+                    return Double.doubleToRawLongBits((double) unscaled / (double) powerOfTen(storedScale(word)));
                 }),
                 double.class);
     }
 
-    private Logical movePoint(List<Value> operands, LongBinaryOperator newScale) {
+    /** @param sign 1 to move it to the left, which increases the scale, and otherwise -1 */
+    private Logical movePoint(List<Value> operands, int sign) {
         Logical value = operand(operands.get(0));
-        int moved = program.map(value.second(), compiler.word(operands.get(1)), newScale);
-        program.require(moved, -MAX_SCALE, MAX_SCALE);
-        int scale = program.mapWith(moved, 0, Math::max);
-        return decimal(raised(value.first(), moved, scale), scale);
+        int places = compiler.word(operands.get(1));
+        program.require(places, -MAX_SCALE, MAX_SCALE);
+        int shift = program.mapWith(places, sign, (count, direction) -> count * direction);
+        int factor =
+                program.map(value.second(), shift, (word, by) -> powerOfTen(Math.max(0, -(storedScale(word) + by))));
+        return canonical(decimal(
+                multiplied(value.first(), factor),
+                program.map(
+                        value.second(),
+                        shift,
+                        (word, by) -> scaleWord(Math.max(0, storedScale(word) + by), Math.max(0, scale(word) + by)))));
     }
 
     private static long quotient(long dividend, long divisor, RoundingMode mode) {
@@ -243,8 +301,8 @@ final class DecimalKernels {
     }
 
     private static long powerOfTen(long exponent) {
-        NotVectorizableException.unless(exponent <= LogicalType.MAX_DECIMAL_DIGITS);
-        return WideDecimals.powerOfTen((int) exponent);
+        NotVectorizableException.unless(exponent <= DecimalWords.MAX_DIGITS);
+        return DecimalWords.powerOfTen((int) exponent);
     }
 
     private static long checked(long unscaled) {

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
-import static io.evenkeel.internal.codec.LogicalType.MAX_DECIMAL_DIGITS;
+import static io.evenkeel.internal.codec.DecimalWords.MAX_DIGITS;
 import static io.evenkeel.internal.exec.project.StringKernels.DECLINED;
 
-import io.evenkeel.internal.codec.WideDecimals;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.lambda.Value.Expression;
 import io.evenkeel.internal.vector.ByteSearch;
 import java.util.List;
@@ -26,16 +26,30 @@ final class ParseKernels {
             case "Integer.parseInt(String)", "Integer.valueOf(String)" ->
                 List.of((bytes, start, end, first, second) -> unscaled(bytes, start, end, 0, MAX_INT_DIGITS));
             case "Long.parseLong(String)", "Long.valueOf(String)" ->
-                List.of((bytes, start, end, first, second) -> unscaled(bytes, start, end, 0, MAX_DECIMAL_DIGITS));
+                List.of((bytes, start, end, first, second) -> unscaled(bytes, start, end, 0, MAX_DIGITS));
             case "Double.parseDouble(String)", "Double.valueOf(String)" ->
                 List.of((bytes, start, end, first, second) -> doubleBits(bytes, start, end));
             case Expression.PARSE_DECIMAL + "(String)" ->
                 List.of(
-                        (bytes, start, end, first, second) ->
-                                unscaled(bytes, start, end, scale(bytes, start, end), MAX_DECIMAL_DIGITS),
-                        (bytes, start, end, first, second) -> scale(bytes, start, end));
+                        (bytes, start, end, first, second) -> decimalUnscaled(bytes, start, end),
+                        (bytes, start, end, first, second) -> decimalScaleWord(bytes, start, end));
             default -> TimeParsers.of(call);
         };
+    }
+
+    private static long decimalUnscaled(byte[] bytes, int start, int end) {
+        int scale = scale(bytes, start, end);
+        long unscaled = unscaled(bytes, start, end, scale, MAX_DIGITS);
+        return unscaled == DECLINED ? DECLINED : DecimalWords.canonicalUnscaled(unscaled, scale);
+    }
+
+    private static long decimalScaleWord(byte[] bytes, int start, int end) {
+        int scale = scale(bytes, start, end);
+        if (scale <= DecimalWords.MAX_PLAIN_SCALE) {
+            return scale;
+        }
+        long unscaled = unscaled(bytes, start, end, scale, MAX_DIGITS);
+        return unscaled == DECLINED ? DECLINED : DecimalWords.canonicalScaleWord(unscaled, scale);
     }
 
     /** Returns the number of characters after the first point, or 0. */
@@ -53,7 +67,7 @@ final class ParseKernels {
         }
         long whole = digits(bytes, first, point - first);
         long fraction = digits(bytes, point + 1, scale);
-        long magnitude = whole * WideDecimals.powerOfTen(scale) + fraction;
+        long magnitude = whole * DecimalWords.powerOfTen(scale) + fraction;
         return (whole | fraction) < 0 ? DECLINED : first > start ? -magnitude : magnitude;
     }
 
@@ -78,6 +92,6 @@ final class ParseKernels {
         long unscaled = unscaled(bytes, start, end, scale, MAX_DOUBLE_DIGITS);
         return unscaled == DECLINED || (unscaled == 0 && bytes[start] == '-')
                 ? DECLINED
-                : Double.doubleToRawLongBits((double) unscaled / (double) WideDecimals.powerOfTen(scale));
+                : Double.doubleToRawLongBits((double) unscaled / (double) DecimalWords.powerOfTen(scale));
     }
 }

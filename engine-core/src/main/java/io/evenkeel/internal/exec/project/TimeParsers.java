@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.project;
 
 import static io.evenkeel.internal.exec.project.StringKernels.DECLINED;
 
-import io.evenkeel.internal.codec.WideDecimals;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.exec.project.StringKernels.Kernel;
 import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.internal.lambda.Value.Expression;
@@ -133,7 +133,7 @@ final class TimeParsers {
             case EPOCH_SECOND -> day * DAY_SECONDS + second - offset;
             case NANO_OF_SECOND -> nanos;
             case EPOCH_DAY -> day;
-            case NANO_OF_DAY -> second * WideDecimals.powerOfTen(NANO_DIGITS) + nanos;
+            case NANO_OF_DAY -> second * DecimalWords.powerOfTen(NANO_DIGITS) + nanos;
             case HOUR -> second / 3_600;
         };
     }
@@ -185,7 +185,7 @@ final class TimeParsers {
         if (digits < 1 || digits > NANO_DIGITS || bytes[start] != '.') {
             return start == end ? 0 : -1;
         }
-        return ParseKernels.digits(bytes, start + 1, digits) * WideDecimals.powerOfTen(NANO_DIGITS - digits);
+        return ParseKernels.digits(bytes, start + 1, digits) * DecimalWords.powerOfTen(NANO_DIGITS - digits);
     }
 
     private static long offsetSeconds(byte[] bytes, int start) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,12 +104,21 @@ final class VectorProgram {
 
     /** Works like {@link #map} for an operation that returns its left operand if the right one is {@code neutral}. Ids stay ids. */
     int mapUnless(int left, int right, long neutral, LongBinaryOperator operation) {
+        return mapUnless(left, right, word -> word == neutral, left, operation);
+    }
+
+    /**
+     * Works like {@link #map} for an operation that returns one of its operands if the right one passes a test.
+     *
+     * @param unchanged the register of that operand
+     */
+    int mapUnless(int left, int right, LongPredicate isNeutral, int unchanged, LongBinaryOperator operation) {
         Vector own = new Vector();
         return add(new Apply(left, right, operation), (earlier, count) -> {
-            if (earlier[right].isConstant() && earlier[right].get(0) == neutral) {
-                return earlier[left];
+            if (earlier[right].isConstant() && isNeutral.test(earlier[right].get(0))) {
+                return earlier[unchanged];
             }
-            own.use(earlier[left].dictionary());
+            own.use(earlier[unchanged].dictionary());
             return apply(earlier[left], earlier[right], operation, count, own);
         });
     }

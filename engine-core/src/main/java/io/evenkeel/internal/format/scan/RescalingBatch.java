@@ -1,7 +1,6 @@
 package io.evenkeel.internal.format.scan;
 
-import io.evenkeel.internal.codec.LogicalType;
-import io.evenkeel.internal.codec.WideDecimals;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.record.ScalarConversions;
@@ -52,19 +51,23 @@ final class RescalingBatch extends ScanBatch {
         long[] scales = all[column.words().second()].open(to);
         long[] overflows = all[column.words().overflow()].open(to);
         int scale = column.type().scale();
-        int digits = Math.min(column.type().precision(), LogicalType.MAX_DECIMAL_DIGITS);
+        int precision = column.type().precision();
         for (int row = from; row < to; row++) {
             if (isPresent[row] == 0) {
                 continue;
             }
-            long zeros = scale - scales[row];
             if (overflows[row] == 0
-                    && zeros >= 0
-                    && zeros <= digits
-                    && Math.abs(unscaled[row]) < WideDecimals.powerOfTen(digits - (int) zeros)) {
-                unscaled[row] *= WideDecimals.powerOfTen((int) zeros);
-                scales[row] = scale;
-                continue;
+                    && scales[row] >= 0
+                    && DecimalWords.scale(scales[row]) <= scale
+                    && scale <= DecimalWords.MAX_SCALE) {
+                long padded = DecimalWords.scaleWord(DecimalWords.storedScale(scales[row]), scale);
+                long digits = DecimalWords.canonicalUnscaled(unscaled[row], padded);
+                long scaleWord = DecimalWords.canonicalScaleWord(unscaled[row], padded);
+                if (digits != DecimalWords.NONE && DecimalWords.hasPrecision(digits, scaleWord, precision)) {
+                    unscaled[row] = digits;
+                    scales[row] = scaleWord;
+                    continue;
+                }
             }
             Object value = RowAssembler.logical(
                     column.words().type(),

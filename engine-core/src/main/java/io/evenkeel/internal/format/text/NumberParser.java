@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.text;
 
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.format.scan.PlainNumbers;
 import io.evenkeel.internal.record.ScalarType;
 import java.math.BigDecimal;
@@ -16,7 +17,6 @@ final class NumberParser implements ByteParser {
     private static final int NONE = 256;
 
     private static final int MAX_LENGTH = 64;
-    private static final long DECIMAL_BOUND = 1_000_000_000_000_000_000L;
 
     /** The bits of a double that a float lacks. */
     private static final long BELOW_FLOAT = (1 << 29) - 1;
@@ -58,9 +58,9 @@ final class NumberParser implements ByteParser {
                     ? storeFloating(first, position)
                     : storeInteger(first, position);
         }
-        first[position] = isNegative ? -magnitude : magnitude;
-        second[position] = scale;
-        return magnitude < DECIMAL_BOUND && droppedZeros == 0;
+        long unscaled = isNegative ? -magnitude : magnitude;
+        return DecimalWords.store(
+                unscaled >> (Long.SIZE - 1), unscaled, scale, scale + droppedZeros, first, second, position);
     }
 
     @Override

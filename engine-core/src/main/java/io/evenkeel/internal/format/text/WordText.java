@@ -1,12 +1,11 @@
 package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.DecimalWords;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.Utf8Strings;
-import io.evenkeel.internal.codec.WideDecimals;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.vector.Words;
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
@@ -49,7 +48,7 @@ public final class WordText {
     public static boolean append(ScalarType type, long first, long second, ByteWriter out) {
         return switch (type) {
             case BYTE, SHORT, INT, LONG -> appendDecimal(first, 0, out);
-            case BIG_DECIMAL -> appendDecimal(first, second, out);
+            case BIG_DECIMAL -> appendWords(first, second, out);
             case BOOLEAN -> appendText(first == 0 ? "false" : "true", out);
             case DOUBLE -> appendDouble(Double.longBitsToDouble(first), out);
             case FLOAT -> appendFloat(Float.intBitsToFloat((int) first), out);
@@ -73,8 +72,6 @@ public final class WordText {
             return appendFloat(number, out);
         } else if (value instanceof Boolean) {
             return appendText(value.toString(), out);
-        } else if (value instanceof BigDecimal decimal && decimal.precision() > LogicalType.MAX_DECIMAL_DIGITS) {
-            return appendWide(decimal, out);
         }
         LogicalType words = LogicalType.of(value.getClass()).orElse(null);
         ScalarType type = words == null ? null : ScalarType.of(words.type()).orElse(null);
@@ -86,30 +83,31 @@ public final class WordText {
 
     private static boolean appendDecimal(long unscaled, long scale, ByteWriter out) {
         if (scale < 0
-                || scale > LogicalType.MAX_DECIMAL_DIGITS
+                || scale > DecimalWords.MAX_DIGITS
                 || unscaled == Long.MIN_VALUE
-                || (scale > MAX_SCALE && Math.abs(unscaled) < WideDecimals.powerOfTen((int) scale - MAX_SCALE))) {
+                || (scale > MAX_SCALE && Math.abs(unscaled) < DecimalWords.powerOfTen((int) scale - MAX_SCALE))) {
             return false;
         }
         if (unscaled < 0) {
             out.writeByte('-');
         }
         long magnitude = Math.abs(unscaled);
-        long whole = scale == 0 ? magnitude : magnitude / WideDecimals.powerOfTen((int) scale);
-        appendDigits(whole, WideDecimals.digits(whole), out);
+        long whole = scale == 0 ? magnitude : magnitude / DecimalWords.powerOfTen((int) scale);
+        appendDigits(whole, DecimalWords.digits(whole), out);
         if (scale > 0) {
-            appendPart('.', magnitude - whole * WideDecimals.powerOfTen((int) scale), (int) scale, out);
+            appendPart('.', magnitude - whole * DecimalWords.powerOfTen((int) scale), (int) scale, out);
         }
         return true;
     }
 
-    /** Appends a decimal of more than 18 digits, if the others are trailing zeros after the point. */
-    private static boolean appendWide(BigDecimal decimal, ByteWriter out) {
-        BigDecimal narrow = WideDecimals.narrow(decimal);
-        if (narrow == null || narrow.scale() < 1 || !append(narrow, out)) {
-            return false;
+    private static boolean appendWords(long unscaled, long scaleWord, ByteWriter out) {
+        int zeros = DecimalWords.omittedZeros(scaleWord);
+        if (zeros == 0) {
+            return appendDecimal(unscaled, scaleWord, out);
+        } else if (unscaled == 0 || !appendDecimal(unscaled, DecimalWords.storedScale(scaleWord), out)) {
+            return false; // 0E-18
         }
-        int start = out.skip(decimal.scale() - narrow.scale());
+        int start = out.skip(zeros);
         Arrays.fill(out.array(), start, out.position(), (byte) '0');
         return true;
     }
@@ -186,7 +184,7 @@ public final class WordText {
         appendWord(clock + (':' - '0') * (1L << 16 | 1L << 40), Long.BYTES, out);
         if (nanos != 0) {
             int digits = nanos % 1_000 != 0 ? 9 : nanos % 1_000_000 != 0 ? 6 : 3;
-            appendPart('.', nanos / WideDecimals.powerOfTen(9 - digits), digits, out);
+            appendPart('.', nanos / DecimalWords.powerOfTen(9 - digits), digits, out);
         }
         return true;
     }
