@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.DoubleSummaryStatistics;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -48,6 +49,8 @@ record CopyStrategy(
         FIELDS,
         /** A plain bean whose fields all have immutable values, copied by a {@link BeanCopier}. */
         FLAT_BEAN,
+        /** {@link Date} and its subclasses in the JDK, whose clones share nothing. */
+        DATE,
         /** A class whose fields are not accessible, copied through its methods or by Java serialization. */
         LIBRARY
     }
@@ -104,6 +107,9 @@ record CopyStrategy(
         }
         if (AutoCloseable.class.isAssignableFrom(type)) {
             return new CopyStrategy(Kind.UNCOPYABLE);
+        }
+        if (Date.class.isAssignableFrom(type) && ClassFiles.isJdk(type)) {
+            return new CopyStrategy(Kind.DATE);
         }
         List<Field> fields = instanceFields(type);
         if (!fields.stream().allMatch(CopyStrategy::isAccessible)) {

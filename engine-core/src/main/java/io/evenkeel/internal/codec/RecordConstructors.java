@@ -32,6 +32,15 @@ final class RecordConstructors {
         }
     };
 
+    private static final ClassValue<MethodHandle> SPREADING = new ClassValue<>() {
+        @Override
+        protected MethodHandle computeValue(Class<?> type) {
+            MethodHandle checked = CHECKED.get(type).asFixedArity();
+            return checked.asType(checked.type().generic())
+                    .asSpreader(Object[].class, checked.type().parameterCount());
+        }
+    };
+
     private RecordConstructors() {}
 
     /** Returns whether values of this class are immutable, refer to no application object, and compare by content. */
@@ -52,6 +61,11 @@ final class RecordConstructors {
      */
     static MethodHandle checked(RecordShape shape) {
         return CHECKED.get(shape.type());
+    }
+
+    /** Returns {@link #checked} as a handle from an {@code Object[]} of the components to an {@code Object}. */
+    static MethodHandle spreading(RecordShape shape) {
+        return SPREADING.get(shape.type());
     }
 
     /** Returns the constructor for stored records: it accepts changes, and warns about the first. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Date;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,6 +73,7 @@ public final class ValueCopier {
         return switch (strategy.kind()) {
             case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
+            case DATE -> (T) ((Date) value).clone();
             case FLAT_BEAN -> (T) BeanCopier.of(value.getClass()).copy(value);
             default -> (T) new ValueCopier(object -> {}, true, detachesGroups).copyRoot(strategy, value);
         };
@@ -160,6 +162,7 @@ public final class ValueCopier {
             case OBJECT_ARRAY -> copyArray((Object[]) value);
             case RECORD -> copyRecord(value);
             case FLAT_BEAN -> remember(value, BeanCopier.of(value.getClass()).copy(value));
+            case DATE -> remember(value, ((Date) value).clone());
             case FIELDS -> copyFields(strategy, value);
             case LIBRARY -> copyLibraryValue(value);
         };
@@ -208,7 +211,7 @@ public final class ValueCopier {
             return record;
         }
         try {
-            return RecordConstructors.checked(shape).asFixedArity().invokeWithArguments(components);
+            return (Object) RecordConstructors.spreading(shape).invokeExact(components);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

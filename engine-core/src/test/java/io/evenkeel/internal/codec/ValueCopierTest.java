@@ -6,6 +6,7 @@ import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,6 +64,23 @@ class ValueCopierTest {
         private Object readResolve() {
             return limit.length == 0 ? OPEN : this;
         }
+    }
+
+    @Test
+    @SuppressWarnings({"JavaUtilDate", "UndefinedEquals"}) // programs use these classes
+    void datesAreClonedWithTheirClassAndNanoseconds() {
+        Instant instant = Instant.ofEpochSecond(-5, 123_456_789);
+        Timestamp time = Timestamp.from(instant);
+
+        Object[] copy = ValueCopier.copy(new Object[] {new Holder(time), time, new java.sql.Date(7)});
+        Timestamp alone = ValueCopier.copy(time);
+        time.setNanos(0);
+
+        assertThat(copy)
+                .containsExactly(new Holder(Timestamp.from(instant)), Timestamp.from(instant), new java.sql.Date(7));
+        assertThat(((Holder) copy[0]).content()).isSameAs(copy[1]);
+        assertThat(copy[2]).isExactlyInstanceOf(java.sql.Date.class);
+        assertThat(alone.toInstant()).isEqualTo(instant);
     }
 
     @Test
