@@ -6,13 +6,18 @@ import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
+import java.util.AbstractMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * and keeps transient fields. An instance makes one copy and is confined to one thread.
  */
 public final class ValueCopier {
+
+    private static final Class<?> UNMODIFIABLE_LIST =
+            Collections.unmodifiableList(new ArrayList<>()).getClass();
 
     /** The copies of mutable objects so far, which preserves cycles and shared references. */
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
@@ -238,7 +247,7 @@ public final class ValueCopier {
         }
     }
 
-    @SuppressWarnings({"unchecked", "JdkObsolete"}) // elements are only moved; the copy has the original's class
+    @SuppressWarnings({"unchecked", "JdkObsolete", "NullAway"}) // elements are only moved, and may be null
     private Object copyLibraryValue(Object value) {
         Class<?> type = value.getClass();
         if (type == ArrayList.class) {
@@ -261,6 +270,15 @@ public final class ValueCopier {
             return fill(value, empty);
         } else if (type == TreeMap.class) {
             return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
+        } else if (type == PriorityQueue.class) { // adding the elements of a heap in their order moves none
+            return fill(
+                    value, new PriorityQueue<>((Comparator<Object>) copyPart(((PriorityQueue<?>) value).comparator())));
+        } else if (type == EnumMap.class) {
+            Map<?, Object> copy = remember(value, ((EnumMap<?, Object>) value).clone());
+            copy.replaceAll((key, part) -> copyPart(part));
+            return copy;
+        } else if (value instanceof EnumSet<?> constants) {
+            return remember(value, constants.clone());
         } else if (type == BitSet.class) {
             return remember(value, ((BitSet) value).clone());
         } else if (value instanceof StringBuilder builder) {
@@ -270,6 +288,12 @@ public final class ValueCopier {
         } else if (type == CopyStrategy.IMMUTABLE_ENTRY) {
             Object[] parts = {((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()};
             return copyInPlace(parts) ? Map.entry(parts[0], parts[1]) : value;
+        } else if (type == AbstractMap.SimpleEntry.class) {
+            Map.Entry<?, ?> entry = (Map.Entry<?, ?>) value;
+            Map.Entry<Object, Object> copy =
+                    remember(value, new AbstractMap.SimpleEntry<>(copyPart(entry.getKey()), null));
+            copy.setValue(copyPart(entry.getValue()));
+            return copy;
         } else if (type == IntSummaryStatistics.class) {
             return combine((IntSummaryStatistics) value, new IntSummaryStatistics(), IntSummaryStatistics::combine);
         } else if (type == LongSummaryStatistics.class) {
@@ -280,9 +304,38 @@ public final class ValueCopier {
         } else if (type == CopyStrategy.ARRAY_VIEW) {
             return Arrays.asList((Object[]) copyArray(((List<?>) value).toArray()));
         }
-        return ConstantClasses.isHolder(type)
-                ? copyUnmodifiable(value)
-                : remember(value, SerializedCopy.of(value, this::copyPart));
+        return ConstantClasses.isHolder(type) ? copyUnmodifiable(value) : copyWrapper(value);
+    }
+
+    /**
+     * Copies the common results of {@link Collections}, which include the lists and maps of all readers. Any other value takes Java
+     * serialization, which is many times slower.
+     */
+    @SuppressWarnings("NullAway") // elements may be null
+    private Object copyWrapper(Object value) {
+        Class<?> type = value.getClass();
+        if (type == UNMODIFIABLE_LIST) {
+            @Nullable Object[] elements = ((List<?>) value).toArray(new Object[0]);
+            List<?> copy = remember(value, Collections.unmodifiableList(Arrays.asList(elements)));
+            copyInPlace(elements);
+            return copy;
+        }
+        Object wrapped = WrappedCollections.unwrap(value);
+        if (wrapped != null) {
+            return remember(value, WrappedCollections.wrap(copyPart(wrapped)));
+        }
+        CollectionKind kind = CollectionKind.ofClass(type);
+        if (kind == CollectionKind.EMPTY && (value instanceof Collection || value instanceof Map)) {
+            return value;
+        } else if (kind == CollectionKind.SINGLETON && value instanceof Collection<?> one) {
+            Object element = copyPart(one.iterator().next());
+            return remember(
+                    value, value instanceof Set ? Collections.singleton(element) : Collections.singletonList(element));
+        } else if (kind == CollectionKind.SINGLETON && value instanceof Map<?, ?> one) {
+            Map.Entry<?, ?> entry = one.entrySet().iterator().next();
+            return remember(value, Collections.singletonMap(copyPart(entry.getKey()), copyPart(entry.getValue())));
+        }
+        return remember(value, SerializedCopy.of(value, this::copyPart));
     }
 
     private <T> T combine(T original, T empty, BiConsumer<T, T> combine) {

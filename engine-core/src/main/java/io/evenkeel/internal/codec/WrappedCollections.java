@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the unmodifiable, synchronized and checked wrappers of {@link Collections} with the collection that they wrap, which
@@ -31,19 +32,37 @@ final class WrappedCollections {
             Collections.unmodifiableMap(new HashMap<>()).getClass(),
             Collections.unmodifiableSet(new HashSet<>()).getClass());
 
+    private static final Unwrapper UNWRAPPER = new Unwrapper();
+
     private final CodecRegistry registry;
     private final ElementsCodec elements;
-    private final Unwrapper unwrapper = new Unwrapper();
 
     WrappedCollections(CodecRegistry registry, ElementsCodec elements) {
         this.registry = registry;
         this.elements = elements;
     }
 
+    /** Returns the collection in an unmodifiable map or set; null for another value, or if it has a serialization proxy. */
+    static @Nullable Object unwrap(Object value) {
+        try {
+            Object wrapped = UNMODIFIABLE.contains(value.getClass()) ? UNWRAPPER.unwrap(value) : null;
+            return (value instanceof Map ? wrapped instanceof Map : wrapped instanceof Set) ? wrapped : null;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Returns the unmodifiable view of a map or set. */
+    static Object wrap(Object collection) {
+        return collection instanceof Map<?, ?> map
+                ? Collections.unmodifiableMap(map)
+                : Collections.unmodifiableSet((Set<?>) collection);
+    }
+
     private byte[] streamOf(Object value, List<Object> nested) {
         try {
             if (UNMODIFIABLE.contains(value.getClass())) {
-                nested.add(unwrapper.unwrap(value));
+                nested.add(UNWRAPPER.unwrap(value));
                 return new byte[0];
             }
             return ShallowJava.write(value, nested::add);
@@ -73,9 +92,7 @@ final class WrappedCollections {
             if (length > 0) {
                 return ShallowJava.read(stream, nested, registry.loader());
             }
-            return nested.get(0) instanceof Map<?, ?> map
-                    ? Collections.unmodifiableMap(map)
-                    : Collections.unmodifiableSet((Set<?>) nested.get(0));
+            return wrap(nested.get(0));
         } catch (IOException | ClassNotFoundException | RuntimeException e) {
             throw new MalformedEncodingException("a wrapped collection can't be read: " + Thrown.textOf(e), e);
         }

@@ -8,18 +8,24 @@ import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -187,6 +193,8 @@ class ValueCopierTest {
                 BitSet.valueOf(new long[] {5}),
                 new AtomicLong(3),
                 Timestamp.valueOf("2020-01-01 00:00:00.123456789"),
+                EnumSet.of(DayOfWeek.FRIDAY),
+                new PriorityQueue<>(List.of(5, 3, 9, 3, 1, 7)),
                 new EnumMap<>(Map.of(DayOfWeek.MONDAY, 1)))) {
             assertThat(ValueCopier.copy(value))
                     .isNotSameAs(value)
@@ -207,6 +215,16 @@ class ValueCopierTest {
                 content -> Map.of(1, content),
                 content -> new HashMap<>(Map.of(1, content)),
                 content -> new LinkedHashMap<>(Map.of(1, content)),
+                content -> new EnumMap<>(Map.of(DayOfWeek.MONDAY, content)),
+                content -> new PriorityQueue<>(List.of(content)),
+                content -> new AbstractMap.SimpleEntry<>(content, content),
+                Collections::singleton,
+                Collections::singletonList,
+                content -> Collections.singletonMap(null, content),
+                content -> Collections.unmodifiableList(Arrays.asList(null, content)),
+                content -> Collections.unmodifiableSet(new HashSet<>(Set.of(content))),
+                content -> Collections.unmodifiableMap(new TreeMap<>(Map.of(1, content))),
+                content -> Collections.unmodifiableMap(Map.of(1, content)),
                 content -> new ConcurrentHashMap<>(Map.of(1, content)));
         for (Function<Object, Object> container : containers) {
             StringBuilder content = new StringBuilder("before");
@@ -215,7 +233,19 @@ class ValueCopierTest {
             Object copy = ValueCopier.copy(original);
             content.append("after");
             assertThat(copy).hasToString(before);
+            assertThat(CollectionKind.ofClass(copy.getClass())).isEqualTo(CollectionKind.ofClass(original.getClass()));
         }
+    }
+
+    @Test
+    void anUnmodifiableMapStillComparesItsKeysAsTheWrappedOneDoes() {
+        Map<String, Integer> anyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        anyCase.put("Key", 1);
+
+        Map<String, Integer> copy = ValueCopier.copy(Collections.unmodifiableMap(anyCase));
+        anyCase.clear();
+
+        assertThat(copy.get("KEY")).isEqualTo(1);
     }
 
     @Test
