@@ -84,14 +84,14 @@ final class ExecutorPrograms {
                                 "a sort in small executors",
                                 "spill",
                                 (spark, random, directory) -> RddPrograms.numbers(
-                                                spark, random.nextLong(600_000, 800_000))
+                                                spark, random.nextLong(1_200_000, 1_600_000))
                                         .mapToPair(n -> new Tuple2<>(
                                                 Long.toString(Work.mixed(n), 36)
                                                         + Long.toString(Work.mixed(~n), 36)
                                                         + Long.toString(Work.mixed(n * 31), 36)
                                                         + Long.toString(Work.mixed(n * 37), 36),
                                                 n))
-                                        .repartitionAndSortWithinPartitions(new org.apache.spark.HashPartitioner(4))
+                                        .repartitionAndSortWithinPartitions(new org.apache.spark.HashPartitioner(8))
                                         .count())
                         .inExecutors()
                         .in(LabelledProgram.Troubled.LAST)
