@@ -95,10 +95,13 @@ final class StringKernels {
         return code >= 0 && code <= Byte.MAX_VALUE ? code : -1;
     }
 
-    /** Returns the UTF-8 of a constant string without unpaired surrogates; none for any other value. */
+    /** Returns the UTF-8 of a constant string or code point without unpaired surrogates; none for any other value. */
     private static byte[] constantBytes(Value value) {
-        return value instanceof Value.Captured constant
-                        && constant.object() instanceof String text
+        Object constant = ExpressionCompiler.isLiteral(value) ? ExpressionCompiler.literal(value) : null;
+        Object wanted = constant instanceof Integer point && Character.isValidCodePoint(point)
+                ? Character.toString(point)
+                : constant;
+        return wanted instanceof String text
                         && StandardCharsets.UTF_8.newEncoder().canEncode(text)
                 ? text.getBytes(StandardCharsets.UTF_8)
                 : new byte[0];

@@ -141,6 +141,7 @@ final class VectorizedStringsTest {
                 url -> url.substring(0, url.indexOf('?')),
                 url -> url.substring(url.indexOf("café=", 3) + 5).trim(),
                 url -> url.strip().length(),
+                url -> url.indexOf('é') - url.lastIndexOf(0x1F600),
                 url -> url.charAt(url.lastIndexOf('/') + 1));
 
         for (SerializableFunction<String, ?> function : functions) {
