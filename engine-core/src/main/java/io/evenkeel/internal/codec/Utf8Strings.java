@@ -210,18 +210,11 @@ public final class Utf8Strings {
         char[] chars = new char[end - start];
         int count = 0;
         for (int at = start; at < end; ) {
-            int point = bytes[at++];
-            if (point >= 0) {
-                chars[count++] = (char) point;
-            } else if (point < (byte) 0xE0) {
-                chars[count++] = (char) ((point & 0x1F) << 6 | (bytes[at++] & 0x3F));
+            if (bytes[at] >= 0) {
+                chars[count++] = (char) bytes[at++];
             } else {
-                int rest = (bytes[at] & 0x3F) << 6 | (bytes[at + 1] & 0x3F);
-                at += 2;
-                point = point < (byte) 0xF0
-                        ? (point & 0x0F) << 12 | rest
-                        : (point & 0x07) << 18 | rest << 6 | (bytes[at++] & 0x3F);
-                count += Character.toChars(point, chars, count);
+                count += Character.toChars(Utf8Chars.codePointAt(bytes, at), chars, count);
+                at += Utf8Chars.lengthAt(bytes[at]);
             }
         }
         return new String(chars, 0, count);

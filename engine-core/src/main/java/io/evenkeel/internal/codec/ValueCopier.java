@@ -1,39 +1,15 @@
 package io.evenkeel.internal.codec;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
-import java.util.AbstractMap;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Date;
-import java.util.DoubleSummaryStatistics;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.IntSummaryStatistics;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.LinkedList;
-import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * and keeps transient fields. An instance makes one copy and is confined to one thread.
  */
 public final class ValueCopier {
-
-    private static final Class<?> UNMODIFIABLE_LIST =
-            Collections.unmodifiableList(new ArrayList<>()).getClass();
 
     /** The copies of mutable objects so far, which preserves cycles and shared references. */
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
@@ -82,7 +55,7 @@ public final class ValueCopier {
         return switch (strategy.kind()) {
             case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
-            case DATE -> (T) ((Date) value).clone();
+            case DATE -> (T) copyDate(value);
             case FLAT_BEAN -> (T) BeanCopier.of(value.getClass()).copy(value);
             default -> (T) new ValueCopier(object -> {}, true, detachesGroups).copyRoot(strategy, value);
         };
@@ -149,7 +122,9 @@ public final class ValueCopier {
         return second.copyWith(strategy, value);
     }
 
-    private @Nullable Object copyPart(@Nullable Object value) {
+    /** Returns the copy of a part of the value. */
+    @Nullable
+    Object copyPart(@Nullable Object value) {
         if (value == null || isScalar(value)) {
             return value;
         } else if (detachesGroups && value instanceof Detachable group) {
@@ -171,15 +146,22 @@ public final class ValueCopier {
             case OBJECT_ARRAY -> copyArray((Object[]) value);
             case RECORD -> copyRecord(value);
             case FLAT_BEAN -> remember(value, BeanCopier.of(value.getClass()).copy(value));
-            case DATE -> remember(value, ((Date) value).clone());
+            case DATE -> remember(value, copyDate(value));
             case FIELDS -> copyFields(strategy, value);
-            case LIBRARY -> copyLibraryValue(value);
+            case LIBRARY -> new LibraryCopier(this).copy(value);
         };
     }
 
-    private <T> T remember(Object original, T copy) {
+    /** Records the copy of an object, and returns it. */
+    @CanIgnoreReturnValue
+    <T> T remember(Object original, T copy) {
         copies.put(original, copy);
         return copy;
+    }
+
+    @SuppressWarnings("JavaUtilDate") // programs use these classes
+    private static Object copyDate(Object date) {
+        return ((Date) date).clone();
     }
 
     private static Object copyPrimitives(Object array) {
@@ -189,14 +171,14 @@ public final class ValueCopier {
         return copy;
     }
 
-    private Object copyArray(Object[] array) {
+    Object copyArray(Object[] array) {
         @Nullable Object[] copy = remember(array, array.clone());
         copyInPlace(copy);
         return copy;
     }
 
     /** Replaces the elements by copies; returns whether any of them is a new object. */
-    private boolean copyInPlace(@Nullable Object[] elements) {
+    boolean copyInPlace(@Nullable Object[] elements) {
         boolean changed = false;
         for (int i = 0; i < elements.length; i++) {
             Object copy = copyPart(elements[i]);
@@ -245,128 +227,5 @@ public final class ValueCopier {
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
         }
-    }
-
-    @SuppressWarnings({"unchecked", "JdkObsolete", "NullAway"}) // elements are only moved, and may be null
-    private Object copyLibraryValue(Object value) {
-        Class<?> type = value.getClass();
-        if (type == ArrayList.class) {
-            return fill(value, new ArrayList<>(((List<?>) value).size()));
-        } else if (type == LinkedList.class) {
-            return fill(value, new LinkedList<>());
-        } else if (type == ArrayDeque.class) {
-            return fill(value, new ArrayDeque<>());
-        } else if (type == HashSet.class) {
-            return fill(value, new HashSet<>());
-        } else if (type == LinkedHashSet.class) {
-            return fill(value, new LinkedHashSet<>());
-        } else if (type == TreeSet.class) {
-            return fill(value, new TreeSet<>(((TreeSet<Object>) value).comparator()));
-        } else if (type == HashMap.class) {
-            return fill(value, new HashMap<>());
-        } else if (type == LinkedHashMap.class) {
-            Map<Object, Object> empty = (Map<Object, Object>) ((LinkedHashMap<?, ?>) value).clone();
-            empty.clear(); // only a clone has the original's access order
-            return fill(value, empty);
-        } else if (type == TreeMap.class) {
-            return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
-        } else if (type == PriorityQueue.class) { // adding the elements of a heap in their order moves none
-            return fill(
-                    value, new PriorityQueue<>((Comparator<Object>) copyPart(((PriorityQueue<?>) value).comparator())));
-        } else if (type == EnumMap.class) {
-            Map<?, Object> copy = remember(value, ((EnumMap<?, Object>) value).clone());
-            copy.replaceAll((key, part) -> copyPart(part));
-            return copy;
-        } else if (value instanceof EnumSet<?> constants) {
-            return remember(value, constants.clone());
-        } else if (type == BitSet.class) {
-            return remember(value, ((BitSet) value).clone());
-        } else if (value instanceof StringBuilder builder) {
-            return remember(value, new StringBuilder(builder));
-        } else if (value instanceof Optional<?> optional) {
-            return optional.map(this::copyPart);
-        } else if (type == CopyStrategy.IMMUTABLE_ENTRY) {
-            Object[] parts = {((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()};
-            return copyInPlace(parts) ? Map.entry(parts[0], parts[1]) : value;
-        } else if (type == AbstractMap.SimpleEntry.class) {
-            Map.Entry<?, ?> entry = (Map.Entry<?, ?>) value;
-            Map.Entry<Object, Object> copy =
-                    remember(value, new AbstractMap.SimpleEntry<>(copyPart(entry.getKey()), null));
-            copy.setValue(copyPart(entry.getValue()));
-            return copy;
-        } else if (type == IntSummaryStatistics.class) {
-            return combine((IntSummaryStatistics) value, new IntSummaryStatistics(), IntSummaryStatistics::combine);
-        } else if (type == LongSummaryStatistics.class) {
-            return combine((LongSummaryStatistics) value, new LongSummaryStatistics(), LongSummaryStatistics::combine);
-        } else if (type == DoubleSummaryStatistics.class) {
-            return combine(
-                    (DoubleSummaryStatistics) value, new DoubleSummaryStatistics(), DoubleSummaryStatistics::combine);
-        } else if (type == CopyStrategy.ARRAY_VIEW) {
-            return Arrays.asList((Object[]) copyArray(((List<?>) value).toArray()));
-        }
-        return ConstantClasses.isHolder(type) ? copyUnmodifiable(value) : copyWrapper(value);
-    }
-
-    /**
-     * Copies the common results of {@link Collections}, which include the lists and maps of all readers. Any other value takes Java
-     * serialization, which is many times slower.
-     */
-    @SuppressWarnings("NullAway") // elements may be null
-    private Object copyWrapper(Object value) {
-        Class<?> type = value.getClass();
-        if (type == UNMODIFIABLE_LIST) {
-            @Nullable Object[] elements = ((List<?>) value).toArray(new Object[0]);
-            List<?> copy = remember(value, Collections.unmodifiableList(Arrays.asList(elements)));
-            copyInPlace(elements);
-            return copy;
-        }
-        Object wrapped = WrappedCollections.unwrap(value);
-        if (wrapped != null) {
-            return remember(value, WrappedCollections.wrap(copyPart(wrapped)));
-        }
-        CollectionKind kind = CollectionKind.ofClass(type);
-        if (kind == CollectionKind.EMPTY && (value instanceof Collection || value instanceof Map)) {
-            return value;
-        } else if (kind == CollectionKind.SINGLETON && value instanceof Collection<?> one) {
-            Object element = copyPart(one.iterator().next());
-            return remember(
-                    value, value instanceof Set ? Collections.singleton(element) : Collections.singletonList(element));
-        } else if (kind == CollectionKind.SINGLETON && value instanceof Map<?, ?> one) {
-            Map.Entry<?, ?> entry = one.entrySet().iterator().next();
-            return remember(value, Collections.singletonMap(copyPart(entry.getKey()), copyPart(entry.getValue())));
-        }
-        return remember(value, SerializedCopy.of(value, this::copyPart));
-    }
-
-    private <T> T combine(T original, T empty, BiConsumer<T, T> combine) {
-        combine.accept(empty, original);
-        return remember(original, empty);
-    }
-
-    private Object fill(Object original, Collection<Object> copy) {
-        remember(original, copy);
-        ((Collection<?>) original).forEach(element -> copy.add(copyPart(element)));
-        return copy;
-    }
-
-    private Object fill(Object original, Map<Object, Object> copy) {
-        remember(original, copy);
-        ((Map<?, ?>) original).forEach((key, value) -> copy.put(copyPart(key), copyPart(value)));
-        return copy;
-    }
-
-    private Object copyUnmodifiable(Object holder) {
-        if (holder instanceof Map<?, ?> map) {
-            Map<Object, Object> copy = new LinkedHashMap<>();
-            map.forEach((key, value) -> copy.put(copyPart(key), copyPart(value)));
-            return Map.copyOf(copy);
-        }
-        @Nullable Object[] elements = ((Collection<?>) holder).toArray();
-        if (!copyInPlace(elements)) {
-            return holder;
-        }
-        return holder instanceof Set
-                ? Set.of(elements)
-                : Arrays.stream(elements).toList();
     }
 }

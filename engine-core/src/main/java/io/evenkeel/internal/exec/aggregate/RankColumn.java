@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a batch that can be compared without creating them: numbers, dates, times, enums and short decimals. Each
- * becomes two signed words with the order of its {@code compareTo}, except that decimals must have the same scale word. Valid as
- * long as the batch.
+ * becomes two signed words with the order of its {@code compareTo}, except that decimals must have the same scale
+ * word. Valid as long as the batch.
  *
  * @param second null if the type has one word
  * @param flags the columns that are 0 where a row has no value
