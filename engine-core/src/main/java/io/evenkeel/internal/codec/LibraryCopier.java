@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -36,13 +35,16 @@ final class LibraryCopier {
     private static final Class<?> UNMODIFIABLE_LIST =
             Collections.unmodifiableList(new ArrayList<>()).getClass();
 
+    /** Ends the search for plain data in a cycle. */
+    private static final int MAX_PLAIN_DEPTH = 8;
+
     private final ValueCopier copier;
 
     LibraryCopier(ValueCopier copier) {
         this.copier = copier;
     }
 
-    @SuppressWarnings({"unchecked", "JdkObsolete", "NullAway"}) // elements are only moved, and may be null
+    @SuppressWarnings({"unchecked", "JdkObsolete"}) // elements are only moved; the copy has the original's class
     Object copy(Object value) {
         Class<?> type = value.getClass();
         if (type == ArrayList.class) {
@@ -65,13 +67,6 @@ final class LibraryCopier {
             return fill(value, empty);
         } else if (type == TreeMap.class) {
             return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
-        } else if (type == PriorityQueue.class) { // adding the elements of a heap in their order moves none
-            return fill(value, new PriorityQueue<>((Comparator<Object>)
-                    copier.copyPart(((PriorityQueue<?>) value).comparator())));
-        } else if (type == EnumMap.class) {
-            Map<?, Object> copy = copier.remember(value, ((EnumMap<?, Object>) value).clone());
-            copy.replaceAll((key, part) -> copier.copyPart(part));
-            return copy;
         } else if (value instanceof EnumSet<?> constants) {
             return copier.remember(value, constants.clone());
         } else if (type == BitSet.class) {
@@ -83,12 +78,6 @@ final class LibraryCopier {
         } else if (type == CopyStrategy.IMMUTABLE_ENTRY) {
             Object[] parts = {((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()};
             return copier.copyInPlace(parts) ? Map.entry(parts[0], parts[1]) : value;
-        } else if (type == AbstractMap.SimpleEntry.class) {
-            Map.Entry<?, ?> entry = (Map.Entry<?, ?>) value;
-            Map.Entry<Object, Object> copy =
-                    copier.remember(value, new AbstractMap.SimpleEntry<>(copier.copyPart(entry.getKey()), null));
-            copy.setValue(copier.copyPart(entry.getValue()));
-            return copy;
         } else if (type == IntSummaryStatistics.class) {
             return combine((IntSummaryStatistics) value, new IntSummaryStatistics(), IntSummaryStatistics::combine);
         } else if (type == LongSummaryStatistics.class) {
@@ -99,40 +88,93 @@ final class LibraryCopier {
         } else if (type == CopyStrategy.ARRAY_VIEW) {
             return Arrays.asList((Object[]) copier.copyArray(((List<?>) value).toArray()));
         }
-        return ConstantClasses.isHolder(type) ? copyUnmodifiable(value) : copyWrapper(value);
+        if (ConstantClasses.isHolder(type)) {
+            return copyUnmodifiable(value);
+        }
+        Object copy = isPlainData(value, MAX_PLAIN_DEPTH) ? copyPlain(value) : null;
+        return copier.remember(value, copy != null ? copy : SerializedCopy.of(value, copier::copyPart));
     }
 
     /**
-     * Copies the common results of {@link Collections}, which include the lists and maps of all readers. Any other value takes Java
-     * serialization, which is many times slower.
+     * Copies further containers of {@linkplain #isPlainData plain data} without Java serialization, which is many times slower.
+     * They include the lists and maps of all readers. Returns null for another class.
      */
-    @SuppressWarnings("NullAway") // elements may be null
-    private Object copyWrapper(Object value) {
+    @SuppressWarnings({"unchecked", "NullAway"}) // elements are only moved, and may be null
+    private @Nullable Object copyPlain(Object value) {
         Class<?> type = value.getClass();
+        CollectionKind kind = CollectionKind.ofClass(type);
         if (type == UNMODIFIABLE_LIST) {
             @Nullable Object[] elements = ((List<?>) value).toArray(new Object[0]);
-            List<?> copy = copier.remember(value, Collections.unmodifiableList(Arrays.asList(elements)));
             copier.copyInPlace(elements);
-            return copy;
-        }
-        Object wrapped = WrappedCollections.unwrap(value);
-        if (wrapped != null) {
-            return copier.remember(value, WrappedCollections.wrap(copier.copyPart(wrapped)));
-        }
-        CollectionKind kind = CollectionKind.ofClass(type);
-        if (kind == CollectionKind.EMPTY && (value instanceof Collection || value instanceof Map)) {
+            return Collections.unmodifiableList(Arrays.asList(elements));
+        } else if (kind == CollectionKind.EMPTY) {
             return value;
         } else if (kind == CollectionKind.SINGLETON && value instanceof Collection<?> one) {
             Object element = copier.copyPart(one.iterator().next());
-            return copier.remember(
-                    value, value instanceof Set ? Collections.singleton(element) : Collections.singletonList(element));
+            return value instanceof Set ? Collections.singleton(element) : Collections.singletonList(element);
         } else if (kind == CollectionKind.SINGLETON && value instanceof Map<?, ?> one) {
             Map.Entry<?, ?> entry = one.entrySet().iterator().next();
-            return copier.remember(
-                    value,
-                    Collections.singletonMap(copier.copyPart(entry.getKey()), copier.copyPart(entry.getValue())));
+            return Collections.singletonMap(entry.getKey(), copier.copyPart(entry.getValue()));
+        } else if (type == PriorityQueue.class) { // adding the elements of a heap in their order moves none
+            return fill(value, new PriorityQueue<>(((PriorityQueue<Object>) value).comparator()));
+        } else if (type == EnumMap.class) {
+            Map<?, Object> copy = ((EnumMap<?, Object>) value).clone();
+            copy.replaceAll((key, part) -> copier.copyPart(part));
+            return copy;
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return new AbstractMap.SimpleEntry<>(copier.copyPart(entry.getKey()), copier.copyPart(entry.getValue()));
         }
-        return copier.remember(value, SerializedCopy.of(value, copier::copyPart));
+        Object wrapped = WrappedCollections.unwrap(value);
+        return wrapped != null && ClassFiles.isJdk(wrapped.getClass())
+                ? WrappedCollections.wrap(copier.copyPart(wrapped))
+                : null;
+    }
+
+    /**
+     * Returns whether a value is a tree of records, flat beans, dates and the JDK's containers, whose keys and comparators are
+     * immutable. Neither serialization hooks nor the order in which it is copied then matter.
+     */
+    private static boolean isPlainData(@Nullable Object value, int depth) {
+        if (value == null || !ValueCopier.mayChange(value)) {
+            return true;
+        } else if (depth == 0) {
+            return false;
+        }
+        return switch (CopyStrategy.of(value.getClass()).kind()) {
+            case DATE, FLAT_BEAN, PRIMITIVE_ARRAY -> true;
+            case RECORD ->
+                RecordShape.of(value.getClass()).components().stream()
+                        .allMatch(part -> isPlainData(part.valueOf(value), depth - 1));
+            case LIBRARY -> holdsPlainData(value, depth - 1);
+            case SHARED, UNCOPYABLE, OBJECT_ARRAY, FIELDS -> false;
+        };
+    }
+
+    private static boolean holdsPlainData(Object container, int depth) {
+        Class<?> type = container.getClass();
+        if (container instanceof PriorityQueue<?> queue) {
+            return type == PriorityQueue.class
+                    && !ValueCopier.mayChange(queue.comparator())
+                    && arePlainData(queue, depth);
+        } else if (container instanceof Map.Entry<?, ?> entry) {
+            return type == AbstractMap.SimpleEntry.class
+                    && isPlainData(entry.getKey(), depth)
+                    && isPlainData(entry.getValue(), depth);
+        } else if (type != EnumMap.class && JdkCollections.descriptor(type) == null) {
+            return false;
+        }
+        return container instanceof Map<?, ?> map
+                ? arePlainData(map.keySet(), 0) && arePlainData(map.values(), depth)
+                : arePlainData((Collection<?>) container, container instanceof Set ? 0 : depth);
+    }
+
+    private static boolean arePlainData(Collection<?> values, int depth) {
+        for (Object value : values) {
+            if (!isPlainData(value, depth)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private <T> T combine(T original, T empty, BiConsumer<T, T> combine) {

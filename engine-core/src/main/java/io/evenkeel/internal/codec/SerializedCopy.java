@@ -39,7 +39,7 @@ final class SerializedCopy {
     }
 
     /** Serialization drops the fields that an application class inherits from one that is not serializable. */
-    private static boolean losesFields(Class<?> type) {
+    static boolean losesFields(Class<?> type) {
         return CopyStrategy.of(type).fields().stream()
                 .anyMatch(field -> !Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }

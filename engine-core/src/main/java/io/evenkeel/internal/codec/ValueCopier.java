@@ -8,8 +8,11 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Date;
 import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +150,10 @@ public final class ValueCopier {
             case RECORD -> copyRecord(value);
             case FLAT_BEAN -> remember(value, BeanCopier.of(value.getClass()).copy(value));
             case DATE -> remember(value, copyDate(value));
-            case FIELDS -> copyFields(strategy, value);
+            case FIELDS ->
+                needsRehashing(value)
+                        ? remember(value, SerializedCopy.of(value, this::copyPart))
+                        : copyFields(strategy, value);
             case LIBRARY -> new LibraryCopier(this).copy(value);
         };
     }
@@ -208,6 +214,20 @@ public final class ValueCopier {
         } catch (Throwable e) {
             throw new IllegalStateException("can't copy a " + record.getClass().getName(), e);
         }
+    }
+
+    /**
+     * Returns whether a set or map has keys whose copies get other hash codes, so that a copy of its fields would not find them,
+     * and can rebuild its table when it is deserialized.
+     */
+    private static boolean needsRehashing(Object value) {
+        if (!(value instanceof Set || value instanceof Map)
+                || !ClassTraits.customizesSerialization(value.getClass())
+                || SerializedCopy.losesFields(value.getClass())) {
+            return false;
+        }
+        Collection<?> keys = value instanceof Map<?, ?> map ? map.keySet() : (Set<?>) value;
+        return keys.stream().anyMatch(key -> mayChange(key) && key.hashCode() == System.identityHashCode(key));
     }
 
     private Object copyFields(CopyStrategy strategy, Object value) {

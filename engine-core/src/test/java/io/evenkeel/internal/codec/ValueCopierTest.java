@@ -9,6 +9,7 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,6 +19,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -204,6 +206,7 @@ class ValueCopierTest {
     }
 
     @Test
+    @SuppressWarnings("JavaUtilDate") // a mutable value that counts as plain data
     void containersAreCopiedDeeply() {
         List<Function<Object, Object>> containers = List.of(
                 Holder::new,
@@ -228,10 +231,16 @@ class ValueCopierTest {
                 content -> new ConcurrentHashMap<>(Map.of(1, content)));
         for (Function<Object, Object> container : containers) {
             StringBuilder content = new StringBuilder("before");
+            Timestamp plain = new Timestamp(1);
             Object original = container.apply(content);
+            Object ofPlain = container.apply(plain);
             String before = original.toString();
+            String plainBefore = ofPlain.toString();
             Object copy = ValueCopier.copy(original);
+            Object plainCopy = ValueCopier.copy(ofPlain);
             content.append("after");
+            plain.setNanos(7);
+            assertThat(plainCopy).hasToString(plainBefore);
             assertThat(copy).hasToString(before);
             assertThat(CollectionKind.ofClass(copy.getClass())).isEqualTo(CollectionKind.ofClass(original.getClass()));
         }
@@ -246,6 +255,86 @@ class ValueCopierTest {
         anyCase.clear();
 
         assertThat(copy.get("KEY")).isEqualTo(1);
+    }
+
+    /** Keeps the hash codes of its elements, like the tables of libraries, and computes them again when it is deserialized. */
+    private static final class HashedSet extends AbstractSet<Object> implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        private final Object[] elements;
+        private final int[] hashes;
+
+        HashedSet(Object... elements) {
+            this.elements = elements;
+            this.hashes = Arrays.stream(elements).mapToInt(Object::hashCode).toArray();
+        }
+
+        @Override
+        public boolean contains(Object wanted) {
+            return Arrays.stream(hashes).anyMatch(hash -> hash == wanted.hashCode());
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+            return Arrays.asList(elements).iterator();
+        }
+
+        @Override
+        public int size() {
+            return elements.length;
+        }
+
+        private Object readResolve() {
+            return new HashedSet(elements);
+        }
+    }
+
+    @Test
+    void aLibrarysSetFindsTheCopiesOfElementsThatHashByIdentity() {
+        Set<Object> original = new HashedSet(new StringBuilder("a"), new StringBuilder("b"));
+
+        for (Set<Object> copy : List.of(
+                ValueCopier.copy(original),
+                ValueCopier.copy(Collections.singletonList(original)).get(0),
+                ValueCopier.copy(Collections.unmodifiableSet(original)))) {
+            assertThat(copy).hasSize(2).allMatch(copy::contains).noneMatch(original::contains);
+        }
+    }
+
+    /** Its comparator reads a field that is copied after the queue. */
+    private static final class Ranking implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        final List<PriorityQueue<String>> heaps = new ArrayList<>(List.of(new PriorityQueue<>(new ByWeight())));
+        final Map<String, Integer> weights = new HashMap<>(Map.of("a", 2, "b", 1));
+
+        private final class ByWeight implements Comparator<String>, Serializable {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public int compare(String left, String right) {
+                return weights.getOrDefault(left, 0) - weights.getOrDefault(right, 0);
+            }
+        }
+    }
+
+    @Test
+    void aQueueIsNotFilledBeforeTheOwnerOfItsComparator() {
+        Ranking ranking = new Ranking();
+        ranking.heaps.get(0).addAll(List.of("a", "b"));
+
+        assertThat(ValueCopier.copy(ranking).heaps.get(0).peek()).isEqualTo("b");
+    }
+
+    @Test
+    void aWrapperThatContainsItselfKeepsItsCycle() {
+        List<Object> elements = new ArrayList<>();
+        List<Object> wrapper = Collections.singletonList(elements);
+        elements.add(wrapper);
+
+        List<Object> copy = ValueCopier.copy(wrapper);
+
+        assertThat(((List<?>) copy.get(0)).get(0)).isSameAs(copy);
     }
 
     @Test

@@ -287,7 +287,11 @@ class BatchWritingTest {
         assertThat(files(save(whole, withDecimals, true))).isEqualTo(files(save(whole, withDecimals, false)));
         Schema wide = Schema.of().with("amount", ColumnType.decimal(38, 30));
         RowFormat<Row> converting = CsvFormat.ofRecords(RowClass.of(wide), List.of(), look);
-        assertThatThrownBy(() -> save(whole.map(row -> Row.of(wide, 7)).repartition(1), converting, true))
+        assertThatThrownBy(() -> save(
+                        whole.map(row -> Row.of(wide, new BigDecimal("7.000000000000000000001")))
+                                .repartition(1),
+                        converting,
+                        true))
                 .hasStackTraceContaining("takes only batches");
     }
 
