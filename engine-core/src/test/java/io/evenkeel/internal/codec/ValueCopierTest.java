@@ -290,6 +290,7 @@ class ValueCopierTest {
     }
 
     @Test
+    @SuppressWarnings("UnnecessaryStringBuilder") // mutable elements that hash by identity
     void aLibrarysSetFindsTheCopiesOfElementsThatHashByIdentity() {
         Set<Object> original = new HashedSet(new StringBuilder("a"), new StringBuilder("b"));
 
