@@ -64,9 +64,9 @@ final class PackageTable {
         // within a stage
         "operator: codec stats " + BASE,
         "exec.operator: operator lambda exec.project codegen memory codec config stats " + BASE,
-        "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
-        "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
-        "exec.window: exec.operator codegen hash memory shuffle.sketch exec.group exec.exchange exec.aggregate exec.project lambda operator sort spill vector codec "
+        "exec.sort: exec.exchange exec.project codegen lambda sort vector codec " + BASE,
+        "exec.group: exec.sort exec.exchange exec.project sort spill hash vector memory codec " + BASE,
+        "exec.window: exec.sort exec.operator codegen hash memory shuffle.sketch exec.group exec.exchange exec.aggregate exec.project lambda operator sort spill vector codec "
                 + BASE,
         "exec.exchange: lambda exec.project codegen spill hash vector operator exec.operator shuffle.sketch shuffle.read shuffle sort memory codec stats "
                 + BASE,

@@ -112,7 +112,10 @@ final class Calls {
         step();
         Value receiver = arguments.get(0);
         findings.dereference(receiver);
-        if (receiver instanceof Choice choice) {
+        Value model = receiver instanceof Captured known ? ComparatorCalls.ofSingleton(known.object(), values) : null;
+        if (model != null && resolved.getName().equals("compare")) {
+            return virtual(resolved, withReceiver(model, arguments));
+        } else if (receiver instanceof Choice choice) {
             return findings.possibly(
                     arguments,
                     () -> values.each(choice, alternative -> virtual(resolved, withReceiver(alternative, arguments))));

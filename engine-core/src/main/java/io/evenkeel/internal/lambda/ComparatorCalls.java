@@ -84,6 +84,14 @@ final class ComparatorCalls {
                 && value.type().getNestHost() == ComparatorCalls.class;
     }
 
+    /** Returns the model of the JDK's natural order or its reverse; null for any other object. */
+    @SuppressWarnings("ReferenceEquality") // both are singletons, also after deserialization
+    static @Nullable Value ofSingleton(Object comparator, ValueOperations values) {
+        return comparator == Comparator.naturalOrder()
+                ? NATURAL
+                : comparator == Comparator.reverseOrder() ? create("reverseOrder", List.of(), values) : null;
+    }
+
     /** Interprets a factory whose arguments are all lambdas or such comparators; returns null for any other call. */
     static @Nullable Value call(Method method, List<Value> arguments, ValueOperations values) {
         if (method.getDeclaringClass() != Comparator.class

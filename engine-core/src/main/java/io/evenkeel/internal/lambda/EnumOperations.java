@@ -51,6 +51,7 @@ final class EnumOperations {
     Value call(Method method, List<Value> arguments) {
         return switch (method.getName()) {
             case "ordinal" -> ordinal(arguments.get(0));
+            case "compareTo" -> difference(arguments.get(0), arguments.get(1));
             case "equals" -> new Constant(areSame(arguments.get(0), arguments.get(1)) ? 1 : 0, boolean.class);
             case "name", "toString" ->
                 arguments.get(0) instanceof Captured constant
@@ -68,6 +69,12 @@ final class EnumOperations {
         Value one = left.type() == right.type() && left.type().isEnum() ? ordinal(left) : null;
         Value other = one == null ? null : ordinal(right);
         return (one == null || other == null) ? path.holds(new Decision.Other()) : path.areEqual(one, other);
+    }
+
+    private @Nullable Value difference(Value left, Value right) {
+        Value one = left.type() == right.type() && left.type().isEnum() ? ordinal(left) : null;
+        Value other = one == null ? null : ordinal(right);
+        return one == null || other == null ? null : expressions.operator("-", int.class, one, other);
     }
 
     private @Nullable Value ordinal(Value value) {

@@ -13,6 +13,7 @@ import io.evenkeel.record.Pair;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,8 @@ final class KeyNormalizer {
         void write(Batch keys, int row, ByteWriter out);
     }
 
+    private static final KeyOrder.Direction ASCENDING =
+            KeyOrder.ASCENDING.fields().get(0);
     private static final int ZERO = 0x80;
     private static final int NO_EXPONENT = 0xC0;
     private static final int MAX_SHORT_EXPONENT = 60;
@@ -52,9 +55,14 @@ final class KeyNormalizer {
         this.writer = writer;
     }
 
-    /** Returns the normalizer of a type of keys; null if a field has its own {@code compareTo}, or mixed classes. */
-    static @Nullable KeyNormalizer of(RowType keyType, KeyOrder order) {
-        List<Writer> fields = new ArrayList<>();
+    /**
+     * Returns the normalizer of a type of keys; null if a field has mixed classes, or a {@code compareTo} that is not
+     * replaced.
+     *
+     * @param comparables the columns that replace a {@code compareTo}, by the first column of its record or bean
+     */
+    static @Nullable KeyNormalizer of(RowType keyType, KeyOrder order, Map<Integer, List<SortColumn>> comparables) {
+        List<SortColumn> fields = new ArrayList<>();
         RowType rest = keyType;
         int column = 0;
         for (KeyOrder.Direction direction : order.fields()) {
@@ -67,21 +75,18 @@ final class KeyNormalizer {
                 return null;
             }
             RowType type = isLast ? rest : rest.parts().get(0);
-            Writer value = writer(
-                    type.withoutNull(),
-                    column + type.columns() - type.withoutNull().columns());
-            if (value == null) {
-                return null;
-            }
-            value = direction.isDescending() ? inverted(value) : value;
-            fields.add(
-                    type.kind() == RowType.Kind.NULLABLE
-                            ? nullable(type, column, direction.nullsFirst(), value)
-                            : value);
+            fields.add(new SortColumn(type, column, direction));
             column += type.columns();
             rest = isLast ? rest : rest.parts().get(1);
         }
-        return new KeyNormalizer(inTurn(fields));
+        Writer all = columns(fields, comparables);
+        return all == null ? null : new KeyNormalizer(all);
+    }
+
+    /** Returns the normalizer of some columns of the keys; null if one must be compared as objects. */
+    static @Nullable KeyNormalizer of(List<SortColumn> columns) {
+        Writer all = columns(columns, Map.of());
+        return all == null ? null : new KeyNormalizer(all);
     }
 
     /** Appends the normalized form of one key. */
@@ -89,7 +94,23 @@ final class KeyNormalizer {
         writer.write(keys, row, out);
     }
 
-    private static @Nullable Writer writer(RowType type, int column) {
+    private static @Nullable Writer columns(List<SortColumn> columns, Map<Integer, List<SortColumn>> comparables) {
+        List<Writer> writers = new ArrayList<>();
+        for (SortColumn next : columns) {
+            RowType type = next.type();
+            boolean isNullable = type.kind() == RowType.Kind.NULLABLE;
+            Writer value = writer(type.withoutNull(), next.column() + (isNullable ? 1 : 0), comparables);
+            if (value == null) {
+                return null;
+            }
+            value = next.direction().isDescending() ? inverted(value) : value;
+            writers.add(
+                    isNullable ? nullable(type, next.column(), next.direction().nullsFirst(), value) : value);
+        }
+        return inTurn(writers);
+    }
+
+    private static @Nullable Writer writer(RowType type, int column, Map<Integer, List<SortColumn>> comparables) {
         return switch (type.kind()) {
             case NUMBER -> {
                 PrimitiveKind kind = PrimitiveKind.of(type.type());
@@ -100,31 +121,29 @@ final class KeyNormalizer {
                 type.type() == String.class && type.ownCodec().ordered()
                         ? (keys, row, out) -> writeString(keys.column(column), row, out)
                         : null;
-            case NULLABLE -> {
-                Writer value = writer(type.withoutNull(), column + 1);
-                yield value == null ? null : nullable(type, column, true, value);
-            }
+            case NULLABLE -> columns(List.of(new SortColumn(type, column, ASCENDING)), comparables);
             case LOGICAL ->
                 type.type() == BigDecimal.class
                         ? (keys, row, out) -> writeDecimal(keys, column, row, out)
-                        : parts(type, column);
-            case PARTS ->
-                type.type().isRecord() && !Comparable.class.isAssignableFrom(type.type()) ? parts(type, column) : null;
+                        : columns(parts(type, column), comparables);
+            case PARTS -> {
+                if (Comparable.class.isAssignableFrom(type.type())) {
+                    List<SortColumn> compared = comparables.get(column);
+                    yield compared == null ? null : columns(compared, Map.of());
+                }
+                yield type.type().isRecord() ? columns(parts(type, column), comparables) : null;
+            }
         };
     }
 
-    private static @Nullable Writer parts(RowType type, int first) {
-        List<Writer> writers = new ArrayList<>();
+    private static List<SortColumn> parts(RowType type, int first) {
+        List<SortColumn> all = new ArrayList<>();
         int column = first;
         for (RowType part : type.parts()) {
-            Writer next = writer(part, column);
-            if (next == null) {
-                return null;
-            }
-            writers.add(next);
+            all.add(new SortColumn(part, column, ASCENDING));
             column += part.columns();
         }
-        return inTurn(writers);
+        return all;
     }
 
     private static Writer inTurn(List<Writer> writers) {

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A stable sort within each segment of a batch of keys. Every field becomes one or more words, which are packed into a prefix with as
@@ -165,7 +166,7 @@ public final class SegmentSort {
 
     /** Replaces the words by the rank of each key in the whole batch, unless that would run a comparison of the user's. */
     private boolean useRanks(Batch keys) {
-        if (KeyNormalizer.of(keys.rowType(), order) == null) {
+        if (KeyNormalizer.of(keys.rowType(), order, Map.of()) == null) {
             return false;
         }
         SortKeys encoded = new SortKeys(SortOrder.byFields(keys.rowType(), order));

@@ -10,6 +10,9 @@ import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Words;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +32,8 @@ public record SortOrder(
         boolean isExact,
         boolean isDescending,
         @Nullable Encoded encoded,
-        @Nullable Comparator<Object> objects) {
+        @Nullable Comparator<Object> objects)
+        implements OrderSource {
 
     /** An order of encoded keys. */
     interface Encoded {
@@ -59,10 +63,27 @@ public record SortOrder(
     }
 
     private static SortOrder normalized(RowType keyType, KeyOrder order) {
-        KeyNormalizer normalizer = KeyNormalizer.of(keyType, order);
-        return normalizer == null
-                ? of(keyType, order)
-                : new SortOrder(keyType, false, false, new Normalized(normalizer), null);
+        return normalized(keyType, order, Map.of()).orElseGet(() -> of(keyType, order));
+    }
+
+    /**
+     * Returns the order of keys that consist of fields, if they can be compared as bytes.
+     *
+     * @param comparables the columns that replace a {@code compareTo}, by the first column of its record or bean
+     */
+    public static Optional<SortOrder> normalized(
+            RowType keyType, KeyOrder order, Map<Integer, List<SortColumn>> comparables) {
+        return withNormalizer(keyType, KeyNormalizer.of(keyType, order, comparables));
+    }
+
+    /** Returns the order by some columns of the keys, if they can be compared as bytes. */
+    public static Optional<SortOrder> normalized(RowType keyType, List<SortColumn> columns) {
+        return withNormalizer(keyType, KeyNormalizer.of(columns));
+    }
+
+    private static Optional<SortOrder> withNormalizer(RowType keyType, @Nullable KeyNormalizer normalizer) {
+        return Optional.ofNullable(normalizer)
+                .map(found -> new SortOrder(keyType, false, false, new Normalized(found), null));
     }
 
     /** Returns the order of keys that consist of fields. */
@@ -79,6 +100,14 @@ public record SortOrder(
     public static SortOrder byContent(RowType keyType) {
         return new SortOrder(keyType, false, false, new ByContent(), null);
     }
+
+    @Override
+    public SortOrder current() {
+        return this;
+    }
+
+    @Override
+    public void observe(Batch keys) {}
 
     /** Returns the type in which a sorter stores and returns keys. An exact prefix becomes the long that has the same rank. */
     RowType storedType() {

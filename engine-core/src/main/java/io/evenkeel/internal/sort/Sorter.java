@@ -40,7 +40,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
     }
 
     private final SpillContext context;
-    private final SortOrder order;
+    private final OrderSource orders;
     private final RowType valueType;
     private final RowType pairType;
     private final MemoryLease bufferMemory;
@@ -50,6 +50,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
     private final List<SortedRun> runs = new ArrayList<>();
 
     private Phase phase = Phase.ADDING;
+    private SortOrder order;
     private SortBuffer buffer;
     private boolean isBufferSorted;
 
@@ -59,9 +60,10 @@ public final class Sorter implements MemoryConsumer, Closeable {
     /** The first run of the next intermediate merge. */
     private int mergeAt;
 
-    public Sorter(SpillContext context, SortOrder order, RowType valueType) {
+    public Sorter(SpillContext context, OrderSource orders, RowType valueType) {
         this.context = context;
-        this.order = order;
+        this.orders = orders;
+        this.order = orders.current();
         this.valueType = valueType;
         this.pairType = RowType.pair(order.storedType(), valueType);
         this.bufferMemory = context.memory().lease(this);
@@ -70,8 +72,8 @@ public final class Sorter implements MemoryConsumer, Closeable {
     }
 
     /** Creates a sorter of rows that are their own keys. */
-    public Sorter(SpillContext context, SortOrder order) {
-        this(context, order, RowType.LONG);
+    public Sorter(SpillContext context, OrderSource orders) {
+        this(context, orders, RowType.LONG);
     }
 
     @Override
@@ -86,6 +88,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
             return;
         }
         phase = Phase.MAKING_ROOM;
+        chooseOrder(keys);
         boolean isReserved = !isBufferSorted && reserve(keys, values); // it is sorted if a spill has failed
         if (!isReserved && buffer.size() > 0) {
             spillBuffer(true);
@@ -104,6 +107,17 @@ public final class Sorter implements MemoryConsumer, Closeable {
         zeros.column(0).fill(0);
         zeros.size(keys.size());
         add(keys, zeros);
+    }
+
+    /** A buffer holds its keys in the form of one order, so a change starts a new one. Earlier runs remain sorted. */
+    @SuppressWarnings("ReferenceEquality") // as OrderSource specifies
+    private void chooseOrder(Batch keys) throws IOException {
+        orders.observe(keys);
+        if (orders.current() != order) {
+            spillBuffer(true);
+            order = orders.current();
+            buffer = new SortBuffer(context, order, valueType);
+        }
     }
 
     private boolean reserve(Batch keys, Batch values) throws IOException {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.sort;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.codec.ByteWriter;
@@ -48,7 +49,7 @@ final class KeyNormalizerTest {
             values.forEach(builder::add);
             Batch keys = builder.build();
             for (KeyOrder order : List.of(KeyOrder.ASCENDING, KeyOrder.DESCENDING)) {
-                KeyNormalizer normalizer = Objects.requireNonNull(KeyNormalizer.of(keys.rowType(), order));
+                KeyNormalizer normalizer = Objects.requireNonNull(KeyNormalizer.of(keys.rowType(), order, Map.of()));
                 byte[][] normalized = new byte[values.size()][];
                 Arrays.setAll(normalized, row -> {
                     ByteWriter out = new ByteWriter(0);

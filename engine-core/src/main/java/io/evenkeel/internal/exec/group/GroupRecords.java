@@ -2,9 +2,9 @@ package io.evenkeel.internal.exec.group;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.sort.InferredOrder;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
-import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
@@ -135,7 +135,7 @@ public final class GroupRecords implements Records<Object> {
         }
         SpillableValues result = new SpillableValues(context, schema.values().get(0));
         sortedValues = result;
-        try (Sorter sorter = new Sorter(context, SortOrder.of(schema.valueType(0), order))) {
+        try (Sorter sorter = new Sorter(context, InferredOrder.of(schema.valueType(0), order))) {
             BatchSource unsorted = values.batches();
             for (Batch batch = unsorted.next(); batch != null; batch = unsorted.next()) {
                 sorter.add(batch);

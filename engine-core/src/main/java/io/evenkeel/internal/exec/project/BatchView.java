@@ -37,8 +37,18 @@ public final class BatchView {
     private RecordLoops loops;
 
     public BatchView(RowType rowType) {
+        this(rowType, new BitSet());
+    }
+
+    private BatchView(RowType rowType, BitSet knownNulls) {
         this.rowType = rowType;
+        this.hasNulls.or(knownNulls);
         this.loops = RecordLoops.of(form(rowType, 0));
+    }
+
+    /** Returns the form of rows in which only the parts with some null flags may be null. */
+    public static RowForm formOf(RowType rowType, BitSet nullFlags) {
+        return new BatchView(rowType, nullFlags).loops.form();
     }
 
     public RowType rowType() {

@@ -1,12 +1,10 @@
 package io.evenkeel.internal.exec.sort;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
@@ -21,10 +19,7 @@ public final class SortByKey {
     /** Reads and sorts the whole input. The caller closes the result. */
     public static Records<Object> open(ReduceInputs inputs, Comparator<Object> order) throws IOException {
         RowType valueType = inputs.pairType(0).parts().get(1);
-        SortOrder keys = order instanceof KeyOrder fields
-                ? SortOrder.byFields(inputs.keyType(), fields)
-                : SortOrder.of(inputs.keyType(), order);
-        Sorter sorter = new Sorter(inputs.spills(), keys, valueType);
+        Sorter sorter = new Sorter(inputs.spills(), InferredOrder.of(inputs.keyType(), order), valueType);
         try {
             try (BatchSource input = inputs.batches(0)) {
                 for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {

@@ -1,14 +1,13 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.ValueList;
 import io.evenkeel.internal.exec.project.FieldEvaluator;
 import io.evenkeel.internal.exec.project.RowDecoder;
+import io.evenkeel.internal.exec.sort.InferredOrder;
 import io.evenkeel.internal.sort.ObjectSort;
-import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.sort.TieBreaker;
 import io.evenkeel.internal.spill.BatchList;
@@ -108,10 +107,7 @@ final class RowSorter {
         Batch rows = Objects.requireNonNull(unsorted.next());
         Batch firstKeys = keys.evaluate(rows);
         RowType keyType = firstKeys.rowType();
-        SortOrder sortOrder = comparator instanceof KeyOrder fields
-                ? SortOrder.byFields(keyType, fields)
-                : SortOrder.of(keyType, comparator);
-        try (Sorter sorter = new Sorter(inputs.spills(), sortOrder, decoder.rowType())) {
+        try (Sorter sorter = new Sorter(inputs.spills(), InferredOrder.of(keyType, comparator), decoder.rowType())) {
             sorter.add(firstKeys, rows);
             for (rows = unsorted.next(); rows != null; rows = unsorted.next()) {
                 Batch moreKeys = keys.evaluate(rows);

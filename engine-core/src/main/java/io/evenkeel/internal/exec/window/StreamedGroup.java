@@ -6,10 +6,10 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.RowDecoder;
+import io.evenkeel.internal.exec.sort.InferredOrder;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
-import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.BatchList;
 import io.evenkeel.internal.vector.Batch;
@@ -195,7 +195,7 @@ final class StreamedGroup implements Records<Object> {
                 buffered = list;
                 return;
             }
-            try (Sorter sorter = new Sorter(inputs.spills(), SortOrder.of(decoder.rowType(), order))) {
+            try (Sorter sorter = new Sorter(inputs.spills(), InferredOrder.of(decoder.rowType(), order))) {
                 BatchSource unsorted = batches();
                 for (Batch batch = unsorted.next(); batch != null; batch = unsorted.next()) {
                     sorter.add(batch);
