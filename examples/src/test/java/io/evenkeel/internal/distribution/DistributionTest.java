@@ -134,6 +134,13 @@ final class DistributionTest {
         assertThat(later.exitCode()).isZero();
         assertThat(Files.readString(log))
                 .contains("Launcher source: shared objects file", "picocli.CommandLine source: shared objects file");
+
+        // JDK-8280767: an archived class of method handles crashes the JVM while class loading is observed.
+        String recording = "-XX:StartFlightRecording=filename=" + directory.resolve("run.jfr");
+        assertThat(distribution
+                        .run("example", "--driver-java-options", recording, "wordcount")
+                        .exitCode())
+                .isZero();
     }
 
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
