@@ -456,7 +456,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         return new Dataset<>(session, Sorts.byFields(this, checked("orderBy", (Serializable) all), all));
     }
 
-    /** Sorts like {@link #sortBy} by a comparator. An {@link Ordering} is much faster than any other. */
+    /** Sorts like {@link #sortBy} by a comparator. One that computes its keys is much slower than an {@link Ordering}. */
     public Dataset<T> orderBy(SerializableComparator<? super T> order) {
         return new Dataset<>(session, Sorts.byComparator(this, checked("orderBy", order), order));
     }

@@ -19,7 +19,7 @@ import java.util.List;
  * <p>As in SQL, {@code -0.0} ties with {@code 0.0}, and times with an offset or a zone are compared as instants.
  *
  * <p>An ordering can be passed wherever a comparator is expected. Sorts and windows extract its fields once per row and
- * compare them in binary form, which they cannot do with other comparators. Immutable.
+ * compare them in binary form, which they can do with another comparator only if it just compares fields. Immutable.
  *
  * @param <T> the row type
  */

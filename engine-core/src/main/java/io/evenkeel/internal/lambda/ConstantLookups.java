@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Confined to one thread.
  */
 final class ConstantLookups {
+    /** Lookups in a list are memoised, which does not pay for a longer one. */
+    private static final int MAX_LIST_ELEMENTS = 1 << 18;
+
     private final Set<Value> readOnly = new HashSet<>();
     private final ExecutionPath path;
     private final ExpressionBuilder expressions;
@@ -75,7 +78,7 @@ final class ConstantLookups {
         Object table = ((Value.Captured) arguments.get(0)).object();
         if (Modifier.isStatic(method.getModifiers())
                 || !ClassFiles.isJdk(method.getDeclaringClass())
-                || (table instanceof List<?> list && list.size() > LargeTable.MAX_MEMOIZED_VALUES)) {
+                || (table instanceof List<?> list && list.size() > MAX_LIST_ELEMENTS)) {
             return null;
         } else if (lacksNull(table) && path.shapeOf(arguments.get(1)) != null && path.isNull(arguments.get(1))) {
             return switch (method.getName()) {
@@ -132,7 +135,7 @@ final class ConstantLookups {
                 .toList();
         return types.size() == 1
                         && (JdkCalls.isImmutable(types.get(0))
-                                || (types.get(0).isRecord() && values.size() <= LargeTable.MAX_MEMOIZED_RECORDS))
+                                || (types.get(0).isRecord() && values.size() <= LargeTable.MAX_MEMOIZED_ENTRIES))
                 ? expressions.expression(ExpressionBuilder.nameOf(method), method, arguments, types.get(0))
                 : null;
     }

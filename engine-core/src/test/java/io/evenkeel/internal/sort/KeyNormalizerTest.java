@@ -1,6 +1,5 @@
 package io.evenkeel.internal.sort;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.codec.ByteWriter;
@@ -14,6 +13,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,8 @@ final class ExpressionCompiler {
     final FunctionResources resources;
     final RowForm rows;
 
-    /** The lookups in large tables that this program runs. */
-    final Map<Expression, TableLookup> lookups = new HashMap<>();
+    /** The probes of large tables that this program runs. */
+    final Map<Expression, TableEntries> lookups = new HashMap<>();
 
     private final Map<Value, RowForm> compiled = new HashMap<>();
     private final Set<Expression> memoized = new HashSet<>();
@@ -136,6 +137,12 @@ final class ExpressionCompiler {
             }
         }
         return null;
+    }
+
+    /** Returns the entries of a probe that this program has compiled, or inherited from an earlier one. */
+    TableEntries entriesOf(Expression probe) {
+        TableEntries own = lookups.get(probe);
+        return own != null ? own : Objects.requireNonNull(previous).entriesOf(probe);
     }
 
     /** Returns the form of a part of the input over the columns of the batch. */

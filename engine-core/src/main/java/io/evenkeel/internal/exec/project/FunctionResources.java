@@ -17,6 +17,10 @@ final class FunctionResources {
     /** The table and the results of a memo count as this many registers, unless it covers a large lookup table. */
     private static final int MEMO_REGISTERS = 24;
 
+    /** The limit of the caches of table lookups, whose memory is not reserved. A task runs on each core. */
+    private static final long MAX_CACHE_BYTES =
+            Runtime.getRuntime().maxMemory() / (32L * Runtime.getRuntime().availableProcessors());
+
     /** Receives the constant strings. */
     final Dictionary literals = Dictionary.of(Concatenation.STRINGS);
 
@@ -33,9 +37,12 @@ final class FunctionResources {
     /** The memory so far, which includes that of nested functions. */
     private final long[] words;
 
+    private final long[] cacheBytes;
+
     FunctionResources() {
         this.allRows = new int[Batch.MAX_ROWS];
         this.words = new long[1];
+        this.cacheBytes = new long[1];
         Positions.ascend(0, allRows.length, allRows);
     }
 
@@ -43,6 +50,7 @@ final class FunctionResources {
     FunctionResources(FunctionResources outer) {
         this.allRows = outer.allRows;
         this.words = outer.words;
+        this.cacheBytes = outer.cacheBytes;
     }
 
     /** Declares that these columns, if there are any, have too many combinations for a memo. */
@@ -59,6 +67,14 @@ final class FunctionResources {
     void reserve(int registers, int rows) {
         words[0] += (long) registers * rows;
         NotVectorizableException.unless(words[0] <= (long) MAX_REGISTERS * Batch.MAX_ROWS);
+    }
+
+    void addCacheBytes(long change) {
+        cacheBytes[0] += change;
+    }
+
+    boolean areCachesFull() {
+        return cacheBytes[0] > MAX_CACHE_BYTES;
     }
 
     /** Ends the evaluation unless a memo whose inputs include these columns may pay, and there is room for it. */

@@ -3,17 +3,22 @@ package io.evenkeel.internal.exec.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -88,10 +93,15 @@ final class VectorizedLookupsTest {
 
     /** Functions cannot capture this many values, so they read them from constants. */
     private static final class Large {
-        static final Map<Integer, String> NAMES = Map.copyOf(table(270_000, n -> "name " + n % 700));
+        static final Map<Integer, String> NAMES = Map.copyOf(table(5_000, n -> "name " + n % 700));
         static final Set<Integer> KEYS = Set.copyOf(NAMES.keySet());
         static final Map<Integer, Product> PRODUCTS =
                 Map.copyOf(table(5_000, n -> new Product("é" + n, n, n == 900 ? null : BigDecimal.valueOf(n, 1))));
+        static final Map<String, Integer> BY_NAME =
+                Map.copyOf(IntStream.range(0, 5_000).boxed().collect(Collectors.toMap(n -> "c" + 2 * n, n -> n)));
+        static final Map<BigDecimal, Long> BY_PRICE = Map.copyOf(IntStream.range(0, 5_000)
+                .boxed()
+                .collect(Collectors.toMap(n -> BigDecimal.valueOf(n / 2, 2 + n % 2), n -> (long) n)));
         static final Map<Integer, Record> MIXED =
                 Map.copyOf(table(5_000, n -> n == 900 ? new Other("other") : new Product("p", n, null)));
     }
@@ -101,7 +111,7 @@ final class VectorizedLookupsTest {
     }
 
     @Test
-    void largeTablesAreLookedUpForEachRow() throws Exception {
+    void largeTablesAreLookedUpByKeysOfAnyType() throws Exception {
         List<SerializableFunction<Sale, ?>> functions = List.of(
                 sale -> Large.NAMES.getOrDefault(id(sale), "none") + ".",
                 sale -> Large.NAMES.get(id(sale)) == null ? sale.country() : Large.NAMES.get(id(sale)) + "!",
@@ -110,12 +120,46 @@ final class VectorizedLookupsTest {
                     Product product = Large.PRODUCTS.get(id(sale));
                     return product == null ? "none" : product.name() + product.cents();
                 },
+                sale -> Large.BY_NAME.getOrDefault(sale.country(), -1) + Large.BY_NAME.getOrDefault("c" + id(sale), 0),
+                sale -> Large.BY_PRICE.get(sale.price())
+                        + Large.BY_PRICE.get(sale.price().movePointLeft(1)),
                 sale -> Large.PRODUCTS.get(2 * sale.kind()).tax().add(sale.price()));
         for (var function : functions) {
             assertThat(isVectorized(function))
                     .as("function %d", functions.indexOf(function))
                     .isTrue();
         }
+    }
+
+    @Test
+    void aFullCacheIsEmptiedAndOnlyUsedAgainIfKeysRepeated() {
+        ExpressionCompiler compiler = new ExpressionCompiler(new RowForm.Column(0, int.class), new FunctionResources());
+        RowForm key = compiler.load(compiler.rows);
+        TableEntries entries = new TableEntries(Large.NAMES, key, compiler.resources);
+        RowForm.Column names = (RowForm.Column)
+                TableColumn.compile(compiler, entries, compiler.program.add(entries), String.class, null);
+        long tooMuch = Runtime.getRuntime().maxMemory();
+        Random random = new Random(1);
+        List<Boolean> wasCached = new ArrayList<>();
+        for (int batch = 0; batch < 6; batch++) {
+            int distinct = batch < 2 ? 100 : 5_000;
+            long[] keys = random.longs(1_000, 0, distinct).map(n -> 2 * n).toArray();
+            Vector column = new Vector();
+            System.arraycopy(keys, 0, column.open(keys.length), 0, keys.length);
+            long pressure = batch == 2 || batch == 4 ? tooMuch : 0;
+            compiler.resources.addCacheBytes(pressure);
+            Vector found = compiler.program
+                    .run(new Vector[] {column}, compiler.resources.allRows, keys.length)[names.number()];
+            compiler.resources.addCacheBytes(-pressure);
+
+            assertThat(IntStream.range(0, keys.length).mapToObj(found::value).toList())
+                    .isEqualTo(LongStream.of(keys)
+                            .mapToObj(each -> Large.NAMES.get((int) each))
+                            .toList());
+            wasCached.add(entries.isCached());
+        }
+        assertThat(wasCached).containsExactly(true, true, true, true, false, false);
+        assertThat(entries.generation()).isEqualTo(2);
     }
 
     @Test
