@@ -87,6 +87,7 @@ final class ClassArchive {
         } else {
             Path list = file.resolveSibling(file.getFileName() + ".classes");
             run(rehearsal(ArchivedClasses.class, directory, "-XX:DumpLoadedClassList=" + list));
+            omitGeneratedClasses(list);
             make(file, output -> dump(list, output));
             Files.deleteIfExists(list);
         }
@@ -115,6 +116,18 @@ final class ClassArchive {
         line.add(line.size() - 1, main.getName());
         line.addAll(List.of("W8", "zipf", "1", directory.toString()));
         return line;
+    }
+
+    /** JDK 17 crashes if it loads such a class from an archive while the flight recorder is on (JDK-8280767). */
+    private static void omitGeneratedClasses(Path list) throws IOException {
+        if (Files.exists(list)) {
+            List<String> lines = Files.readAllLines(list);
+            Files.write(
+                    list,
+                    lines.stream()
+                            .filter(line -> !line.contains("SPECIES_RESOLVE"))
+                            .toList());
+        }
     }
 
     private List<String> dump(Path list, Path output) {
