@@ -40,7 +40,7 @@ final class PackageTable {
         "shuffle.sketch: codec config " + BASE,
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
-        "lambda: preload broadcast stats codec " + BASE,
+        "lambda: sort preload broadcast stats codec " + BASE,
         "vector: codec memory " + BASE,
         "hash: vector memory codec " + BASE,
         "spill: codec.compression vector storage memory codec config stats " + BASE,

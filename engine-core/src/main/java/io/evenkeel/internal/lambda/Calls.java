@@ -17,6 +17,7 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Interprets calls: finds the target, then follows its bytecode or applies what is known about it. Confined to one thread. */
 final class Calls {
+    private static final MethodType COMPARE = MethodType.methodType(int.class, Object.class, Object.class);
 
     private static final int MAX_DEPTH = 40;
 
@@ -112,9 +114,12 @@ final class Calls {
         step();
         Value receiver = arguments.get(0);
         findings.dereference(receiver);
-        Value model = receiver instanceof Captured known ? ComparatorCalls.ofSingleton(known.object(), values) : null;
-        if (model != null && resolved.getName().equals("compare")) {
-            return virtual(resolved, withReceiver(model, arguments));
+        Value model = resolved.getName().equals("compare") && arguments.size() == 3
+                ? ComparatorCalls.replacement(arguments, values)
+                : null;
+        if (model != null) {
+            return invoke(
+                    Opcodes.INVOKEINTERFACE, Comparator.class, "compare", COMPARE, withReceiver(model, arguments));
         } else if (receiver instanceof Choice choice) {
             return findings.possibly(
                     arguments,

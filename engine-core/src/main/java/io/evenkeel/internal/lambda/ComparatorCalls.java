@@ -1,6 +1,11 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.SqlOrder;
+import io.evenkeel.sort.Ordering;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -19,7 +24,7 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Models the comparators that {@link Comparator#comparing} and its like build. The bytecode of the JDK is not followed,
+ * Models the comparators that {@link Comparator#comparing} and its like build, and {@link Ordering}. Their own bytecode is not followed,
  * so each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
  */
 final class ComparatorCalls {
@@ -78,18 +83,90 @@ final class ComparatorCalls {
         }
     }
 
+    private record ByField(SerializableFunction<Object, Object> key, Comparator<Object> order)
+            implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            try {
+                return order.compare(key.apply(left), key.apply(right));
+            } catch (Exception e) {
+                throw new IllegalStateException("a sort field failed", e);
+            }
+        }
+    }
+
+    private record NullsFirst(Comparator<Object> order) implements Comparator<Object> {
+        @Override
+        public int compare(@Nullable Object left, @Nullable Object right) {
+            return left == null ? right == null ? 0 : -1 : right == null ? 1 : order.compare(left, right);
+        }
+    }
+
+    private record NullsLast(Comparator<Object> order) implements Comparator<Object> {
+        @Override
+        public int compare(@Nullable Object left, @Nullable Object right) {
+            return left == null ? right == null ? 0 : 1 : right == null ? -1 : order.compare(left, right);
+        }
+    }
+
+    /** The order of an {@link Ordering} on values of any class. A simpler one replaces it if their class is known. */
+    private record AsInSql() implements Comparator<Object> {
+        @Override
+        public int compare(Object left, Object right) {
+            return NaturalOrder.compare(SqlOrder.of(left), SqlOrder.of(right));
+        }
+    }
+
+    private record ZerosTied() implements Comparator<Double> {
+        @Override
+        public int compare(Double left, Double right) {
+            return Double.compare(left + 0.0, right + 0.0);
+        }
+    }
+
     /** Returns whether a value is such a comparator. */
     static boolean isModel(Value value) {
         return (value instanceof Value.Struct || value instanceof Value.Instance)
                 && value.type().getNestHost() == ComparatorCalls.class;
     }
 
-    /** Returns the model of the JDK's natural order or its reverse; null for any other object. */
-    @SuppressWarnings("ReferenceEquality") // both are singletons, also after deserialization
-    static @Nullable Value ofSingleton(Object comparator, ValueOperations values) {
+    /**
+     * Returns the comparator whose code stands for a call of {@code compare}; null to follow the receiver's own.
+     *
+     * @param arguments the receiver and the two values
+     */
+    static @Nullable Value replacement(List<Value> arguments, ValueOperations values) {
+        Value receiver = arguments.get(0);
+        if (receiver.type() == AsInSql.class) {
+            Class<?> type = arguments.get(1).type();
+            boolean isPlain = (ConstantClasses.isValue(type) || type.isEnum()) && !SqlOrder.converts(type);
+            return type != arguments.get(2).type()
+                    ? null
+                    : isPlain ? NATURAL : type == Double.class ? new Value.Instance(ZerosTied.class, false) : null;
+        }
+        return receiver instanceof Value.Captured known ? modelOf(known.object(), values) : null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the JDK's are singletons, also after deserialization
+    private static @Nullable Value modelOf(Object comparator, ValueOperations values) {
+        if (comparator instanceof Ordering<?> ordering) {
+            return ordering.fields().stream()
+                    .map(field -> modelOf(field, values))
+                    .reduce((first, second) -> values.struct(Then.class, List.of(first, second)))
+                    .orElseThrow();
+        }
         return comparator == Comparator.naturalOrder()
                 ? NATURAL
                 : comparator == Comparator.reverseOrder() ? create("reverseOrder", List.of(), values) : null;
+    }
+
+    /** Reversing the order of a field also moves its nulls. */
+    private static Value modelOf(Ordering.SortField<?> field, ValueOperations values) {
+        Value ascending = values.struct(
+                field.nullsFirst() == field.isDescending() ? NullsLast.class : NullsFirst.class,
+                List.of(new Value.Instance(AsInSql.class, false)));
+        Value ofKeys = field.isDescending() ? values.struct(Reversed.class, List.of(ascending)) : ascending;
+        return values.struct(ByField.class, List.of(new Value.Captured(field.function()), ofKeys));
     }
 
     /** Interprets a factory whose arguments are all lambdas or such comparators; returns null for any other call. */

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.LookupTable;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
+import io.evenkeel.sort.Ordering;
 import io.evenkeel.stats.Accumulator;
 import io.evenkeel.stats.DoubleAccumulator;
 import io.evenkeel.stats.LongAccumulator;
@@ -97,7 +98,7 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         /** The same for objects of ordinary classes, which can form a cycle. */
         private int objectsLeft = 32;
 
-        /** Numbers the records, since a function can tell one that it holds twice from two equal ones. */
+        /** Numbers the records and orderings, since a function can tell one that it holds twice from two equal ones. */
         private final IdentityHashMap<Object, Integer> records = new IdentityHashMap<>(4);
 
         private final List<Accumulator> accumulators = new ArrayList<>();
@@ -119,7 +120,9 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
             return ofRecord(function, type, walk);
         }
         // Functions may compare other objects by identity, so no copy of those may stand for another.
-        return walk.acceptsSharedVariables ? ofObject(function, type, walk) : Optional.empty();
+        return walk.acceptsSharedVariables || function instanceof Ordering
+                ? ofObject(function, type, walk)
+                : Optional.empty();
     }
 
     /** Returns the key of an object whose fields are all final. */
@@ -217,7 +220,7 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
             held.add(broadcast.identity());
             return true;
         }
-        if (value instanceof Record) {
+        if (value instanceof Record || value instanceof Ordering) {
             held.add(walk.records.computeIfAbsent(value, first -> walk.records.size()));
         }
         Optional<FunctionKey> function = value instanceof Serializable ? of(value, walk) : Optional.empty();

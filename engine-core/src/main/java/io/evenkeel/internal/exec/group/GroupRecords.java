@@ -5,6 +5,7 @@ import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.sort.InferredOrder;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.sort.OrderSource;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
@@ -41,6 +42,9 @@ public final class GroupRecords implements Records<Object> {
 
     /** The sorted values of the current group, if they are many. */
     private @Nullable SpillableValues sortedValues;
+
+    /** Created for the first such group. */
+    private @Nullable OrderSource largeGroupOrder;
 
     private GroupRecords(
             ReduceInputs inputs,
@@ -135,7 +139,8 @@ public final class GroupRecords implements Records<Object> {
         }
         SpillableValues result = new SpillableValues(context, schema.values().get(0));
         sortedValues = result;
-        try (Sorter sorter = new Sorter(context, InferredOrder.of(schema.valueType(0), order))) {
+        largeGroupOrder = largeGroupOrder == null ? InferredOrder.of(schema.valueType(0), order) : largeGroupOrder;
+        try (Sorter sorter = new Sorter(context, largeGroupOrder)) {
             BatchSource unsorted = values.batches();
             for (Batch batch = unsorted.next(); batch != null; batch = unsorted.next()) {
                 sorter.add(batch);

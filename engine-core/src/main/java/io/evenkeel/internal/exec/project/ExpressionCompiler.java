@@ -33,7 +33,7 @@ final class ExpressionCompiler {
     final RowForm rows;
 
     /** The probes of large tables that this program runs. */
-    final Map<Expression, TableEntries> lookups = new HashMap<>();
+    final Map<Expression, LookupEntries> lookups = new HashMap<>();
 
     private final Map<Value, RowForm> compiled = new HashMap<>();
     private final Set<Expression> memoized = new HashSet<>();
@@ -140,8 +140,8 @@ final class ExpressionCompiler {
     }
 
     /** Returns the entries of a probe that this program has compiled, or inherited from an earlier one. */
-    TableEntries entriesOf(Expression probe) {
-        TableEntries own = lookups.get(probe);
+    LookupEntries entriesOf(Expression probe) {
+        LookupEntries own = lookups.get(probe);
         return own != null ? own : Objects.requireNonNull(previous).entriesOf(probe);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the lookups in a {@link LargeTable}. A trace tests whether the table has a key, and then reads the value or
- * its components. All of these share one probe, whose result is the number of one of the {@link TableEntries}. Stateless.
+ * its components. All of these share one probe, whose result is the number of one of the {@link LookupEntries}. Stateless.
  */
 final class TableLookup {
     /** The operation of that probe. It takes the table and the key. */
@@ -27,7 +27,7 @@ final class TableLookup {
     static @Nullable RowForm compile(ExpressionCompiler compiler, Expression expression) {
         List<Value> operands = expression.operands();
         if (expression.name().equals(ENTRY)) {
-            TableEntries entries = new TableEntries(
+            LookupEntries entries = new LookupEntries(
                     ExpressionCompiler.literal(operands.get(0)), compiler.compile(operands.get(1)), compiler.resources);
             compiler.lookups.put(expression, entries);
             return new RowForm.Column(compiler.program.add(entries), int.class);
@@ -63,12 +63,12 @@ final class TableLookup {
     private static RowForm values(
             ExpressionCompiler compiler, Expression lookup, Class<?> type, RecordShape.@Nullable Component component) {
         int numbers = compiler.word(probe(lookup));
-        return TableColumn.compile(compiler, compiler.entriesOf(probe(lookup)), numbers, type, component);
+        return LookupColumn.compile(compiler, compiler.entriesOf(probe(lookup)), numbers, type, component);
     }
 
     private static RowForm presence(ExpressionCompiler compiler, Expression lookup) {
         int numbers = compiler.word(probe(lookup));
-        TableEntries entries = compiler.entriesOf(probe(lookup));
+        LookupEntries entries = compiler.entriesOf(probe(lookup));
         Vector own = new Vector();
         return new RowForm.Column(
                 compiler.program.add((registers, count) -> {

@@ -10,6 +10,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.record.Pair;
+import io.evenkeel.sort.Ordering;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -37,7 +38,13 @@ final class SelectionTableTest {
             (a, b) -> b.time().isAfter(a.time()) ? b : a,
             (a, b) -> a.price().compareTo(b.price()) >= 0 ? a : b,
             (a, b) -> a.rank() == null || (b.rank() != null && b.rank() > a.rank()) ? b : a,
-            SelectionTableTest::newer);
+            SelectionTableTest::newer,
+            largest(Ordering.descending(Version::day)
+                    .then(Ordering.ascending(Version::rank).nullsLast())));
+
+    private static SerializableBiFunction<Version, Version, Version> largest(Ordering<Version> order) {
+        return (a, b) -> order.compare(a, b) < 0 ? b : a;
+    }
 
     private static Version newer(Version a, Version b) {
         int order = a.day().compareTo(b.day());

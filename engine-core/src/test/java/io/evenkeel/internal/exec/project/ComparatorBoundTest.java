@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.exec.operator.TopHeap;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.sort.Ordering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -29,6 +30,7 @@ final class ComparatorBoundTest {
         List<SerializableComparator<Score>> orders = List.of(
                 SerializableComparator.comparing(Score::points).thenComparing(Score::name),
                 SerializableComparator.comparing(Score::share).reversed(),
+                Ordering.descending(Score::points).nullsFirst().then(Ordering.ascending(Score::name)),
                 (left, right) -> Long.compare(right.id(), left.id()));
         for (SerializableComparator<Score> order : orders) {
             assertThat(createdRows(order)).as("order %d", orders.indexOf(order)).isLessThan(BATCHES * BATCH_ROWS / 2);
@@ -39,6 +41,11 @@ final class ComparatorBoundTest {
     void anyOtherComparatorGetsAllRows() throws Exception {
         assertThat(createdRows((left, right) -> (int) (left.id() % 99 - right.id() % 99)))
                 .isEqualTo(BATCHES * BATCH_ROWS);
+    }
+
+    @Test
+    void anOrderingOfDoublesLeavesItsTiesToTheComparator() throws Exception {
+        assertThat(createdRows(Ordering.descending(Score::share))).isEqualTo(BATCHES * BATCH_ROWS);
     }
 
     private static int createdRows(SerializableComparator<Score> order) throws Exception {

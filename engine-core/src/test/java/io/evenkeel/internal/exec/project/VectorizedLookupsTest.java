@@ -135,9 +135,9 @@ final class VectorizedLookupsTest {
     void aFullCacheIsEmptiedAndOnlyUsedAgainIfKeysRepeated() {
         ExpressionCompiler compiler = new ExpressionCompiler(new RowForm.Column(0, int.class), new FunctionResources());
         RowForm key = compiler.load(compiler.rows);
-        TableEntries entries = new TableEntries(Large.NAMES, key, compiler.resources);
+        LookupEntries entries = new LookupEntries(Large.NAMES, key, compiler.resources);
         RowForm.Column names = (RowForm.Column)
-                TableColumn.compile(compiler, entries, compiler.program.add(entries), String.class, null);
+                LookupColumn.compile(compiler, entries, compiler.program.add(entries), String.class, null);
         long tooMuch = Runtime.getRuntime().maxMemory();
         Random random = new Random(1);
         List<Boolean> wasCached = new ArrayList<>();

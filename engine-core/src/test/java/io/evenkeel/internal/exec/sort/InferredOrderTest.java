@@ -1,6 +1,8 @@
 package io.evenkeel.internal.exec.sort;
 
 import static io.evenkeel.function.SerializableComparator.comparing;
+import static io.evenkeel.sort.Ordering.ascending;
+import static io.evenkeel.sort.Ordering.descending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,6 +72,8 @@ final class InferredOrderTest {
 
     private static final List<SerializableComparator<Item>> NULL_SAFE = List.of(
             comparing(Item::name).thenComparing(Item::time),
+            ascending(Item::rank).nullsLast().then(descending(Item::name)).then(descending(Item::id)),
+            descending(Item::level).nullsFirst().then(ascending(Item::price)).reversed(),
             comparing(Item::price).reversed().thenComparing(Item::level).thenComparing(Item::id),
             comparing(Item::rank)
                     .thenComparing(comparing(Item::name).reversed())
@@ -95,6 +99,7 @@ final class InferredOrderTest {
 
     private static final List<SerializableComparator<Item>> OTHERS = List.of(
             (a, b) -> 0,
+            ascending(Item::score),
             (a, b) -> a.rank() - b.rank(),
             (a, b) -> a.name().compareToIgnoreCase(b.name()),
             (a, b) -> Long.compareUnsigned(a.id(), b.id()),

@@ -10,11 +10,11 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of {@link TableEntries}, or one of their components, to vectors. A cached entry is converted
+ * Converts the values of {@link LookupEntries}, or one of their components, to vectors. A cached entry is converted
  * once, when the first row needs it. Confined to the task's thread.
  */
-final class TableColumn implements CallResults.Step {
-    private final TableEntries entries;
+final class LookupColumn implements CallResults.Step {
+    private final LookupEntries entries;
     private final int numbers;
     private final RecordShape.@Nullable Component component;
     private final CallResults results;
@@ -37,7 +37,7 @@ final class TableColumn implements CallResults.Step {
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private int prefetched;
 
-    private TableColumn(TableEntries entries, int numbers, Class<?> type, RecordShape.@Nullable Component component) {
+    private LookupColumn(LookupEntries entries, int numbers, Class<?> type, RecordShape.@Nullable Component component) {
         this.entries = entries;
         this.numbers = numbers;
         this.component = component;
@@ -54,11 +54,11 @@ final class TableColumn implements CallResults.Step {
      */
     static RowForm compile(
             ExpressionCompiler compiler,
-            TableEntries entries,
+            LookupEntries entries,
             int numbers,
             Class<?> type,
             RecordShape.@Nullable Component component) {
-        TableColumn column = new TableColumn(entries, numbers, type, component);
+        LookupColumn column = new LookupColumn(entries, numbers, type, component);
         return column.results.addStep(compiler, column);
     }
 

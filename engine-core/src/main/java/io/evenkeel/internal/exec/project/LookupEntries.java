@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * references, each a cache miss, so the results are cached by key in a {@link GroupByHash}. A full cache is emptied,
  * and one in which most keys were new is no longer used. Confined to the task's thread.
  */
-final class TableEntries implements VectorProgram.Step {
+final class LookupEntries implements VectorProgram.Step {
     private static final RowType STRINGS = RowType.of(Concatenation.STRINGS);
     private static final RowType TWO_WORDS = RowType.pair(RowType.LONG, RowType.LONG);
 
@@ -60,7 +60,7 @@ final class TableEntries implements VectorProgram.Step {
     private Object[] newKeys = {};
 
     /** @param key the registers of the keys */
-    TableEntries(Object table, RowForm key, FunctionResources resources) {
+    LookupEntries(Object table, RowForm key, FunctionResources resources) {
         this.table = table;
         this.valueClass = LargeTable.valueClass(table);
         this.resources = resources;
