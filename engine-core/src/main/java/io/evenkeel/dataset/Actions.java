@@ -25,7 +25,11 @@ import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.result.DriverHeap;
 import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultWriter;
+import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.plan.Projections;
@@ -38,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The per-partition part of each action. Stateless. */
 final class Actions {
@@ -113,7 +118,7 @@ final class Actions {
                 return true;
             };
             SerializableFunction<Object, Object> compared =
-                    key instanceof SameValue ? Sorts.comparedParts(order).orElse(null) : Projections.untyped(key);
+                    key instanceof SameValue ? comparedParts(order) : Projections.untyped(key);
             rows.forEachRemaining(
                     compared == null
                             ? sink
@@ -127,6 +132,12 @@ final class Actions {
             heap.sorted().forEach(smallest::add);
             return smallest.finish();
         });
+    }
+
+    /** Returns the function from a row to the fields that a comparator reads; null if the comparator is impure. */
+    private static @Nullable SerializableFunction<Object, Object> comparedParts(SerializableComparator<?> order) {
+        Analysis analysis = LambdaAnalyzer.analyze(order, null);
+        return analysis.isPure() ? new SelectedParts(analysis.read(PartsRead.ALL)) : null;
     }
 
     /** Reduces a partition to a list of one row, or to an empty list if it has no rows. */

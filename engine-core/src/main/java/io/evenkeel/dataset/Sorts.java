@@ -5,11 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.operator.LimitOperator;
 import io.evenkeel.internal.exec.operator.TopOperator;
-import io.evenkeel.internal.lambda.Analysis;
-import io.evenkeel.internal.lambda.LambdaAnalyzer;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
-import io.evenkeel.internal.lambda.SelectedParts;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -40,13 +36,7 @@ final class Sorts {
     static PlanNode byComparator(Dataset<?> rows, CallSite site, Comparator<?> order) {
         return order instanceof Ordering<?> fields
                 ? byFields(rows, site, List.of(fields))
-                : byKey(rows, site, comparedParts(order).orElse(SameValue.function()), untyped(order));
-    }
-
-    /** Returns the function from a row to the fields that a comparator reads; empty if the comparator is impure. */
-    static Optional<SerializableFunction<Object, Object>> comparedParts(Comparator<?> order) {
-        Analysis analysis = LambdaAnalyzer.analyze(order, null);
-        return analysis.isPure() ? Optional.of(new SelectedParts(analysis.read(PartsRead.ALL))) : Optional.empty();
+                : byKey(rows, site, SameValue.function(), untyped(order));
     }
 
     static PlanNode byKey(Dataset<?> rows, CallSite site, SerializableFunction<?, ?> key, Comparator<Object> order) {

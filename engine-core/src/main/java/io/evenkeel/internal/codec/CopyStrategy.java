@@ -84,6 +84,13 @@ record CopyStrategy(
         return STRATEGIES.get(type);
     }
 
+    /** Returns whether the objects can change, but refer to no mutable object and so are part of no cycle. */
+    boolean isMutableLeaf() {
+        return kind == Kind.FLAT_BEAN
+                || kind == Kind.DATE
+                || (kind == Kind.FIELDS && fields.stream().allMatch(field -> isDeeplyImmutable(field.getType(), 0)));
+    }
+
     Object newInstance() {
         return Objects.requireNonNull(instantiator).newInstance();
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Copies an object by Java serialization within one JVM. Parts that would not survive it are copied by the caller. Stateless. */
+/** Copies an object by Java serialization within one JVM. The caller copies the parts that would not survive it, and the mutable leaves, to which it may have other references. Stateless. */
 final class SerializedCopy {
 
     private SerializedCopy() {}
@@ -44,6 +44,11 @@ final class SerializedCopy {
                 .anyMatch(field -> !Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
+    /** A serialization proxy does not count, since only the stream turns it into the object that it stands for. */
+    private static boolean isMutableLeaf(Class<?> type) {
+        return CopyStrategy.of(type).isMutableLeaf() && !ClassTraits.resolvesOnRead(type);
+    }
+
     private static byte[] write(Object value, Map<String, Class<?>> classes, List<Object> parts) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
@@ -58,7 +63,10 @@ final class SerializedCopy {
 
             @Override
             protected Object replaceObject(Object part) {
-                if (part instanceof Serializable && !(part instanceof Pair) && !losesFields(part.getClass())) {
+                if (part instanceof Serializable
+                        && !(part instanceof Pair)
+                        && !losesFields(part.getClass())
+                        && !isMutableLeaf(part.getClass())) {
                     return part;
                 }
                 parts.add(part);

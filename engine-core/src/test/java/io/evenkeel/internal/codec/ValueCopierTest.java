@@ -13,6 +13,7 @@ import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -325,6 +327,27 @@ class ValueCopierTest {
         ranking.heaps.get(0).addAll(List.of("a", "b"));
 
         assertThat(ValueCopier.copy(ranking).heaps.get(0).peek()).isEqualTo("b");
+    }
+
+    private static final class Cell implements Serializable {
+        private static final long serialVersionUID = 1L;
+        long count;
+    }
+
+    @Test
+    void anElementOfASerializedContainerStaysTheObjectThatOthersReferTo() {
+        Cell cell = new Cell();
+        for (Collection<Cell> cells : List.of(
+                new CopyOnWriteArrayList<>(List.of(cell)),
+                Collections.synchronizedList(new ArrayList<>(List.of(cell))),
+                Collections.singleton(cell))) {
+            Object[] copy = ValueCopier.copy(new Object[] {cells, cell, new ConcurrentHashMap<>(Map.of(cell, 1))});
+            ((Cell) copy[1]).count++;
+
+            assertThat(((Collection<?>) copy[0]).iterator().next()).isSameAs(copy[1]);
+            assertThat(((Map<?, ?>) copy[2]).get(copy[1])).isEqualTo(1);
+            assertThat(cell.count).isZero();
+        }
     }
 
     @Test
