@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,19 @@ final class OrderByTest {
         @Override
         public int compareTo(Version other) {
             return Integer.compare(other.number % 3, number % 3);
+        }
+    }
+
+    /** Its hash fails if a component is pruned. */
+    record User(int age, String email) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof User user && age == user.age && email.equals(user.email);
+        }
+
+        @Override
+        public int hashCode() {
+            return email.hashCode();
         }
     }
 
@@ -186,6 +201,18 @@ final class OrderByTest {
             Dataset<Item> rows = cluster.session().of(items);
             Seeds.each("OrderByTest#sortsSpill", 6, seed -> check(new Random(seed), rows, items));
             assertThat(cluster.spills()).isGreaterThan(6);
+        }
+    }
+
+    @Test
+    void aComparatorDoesNotPruneWhatTheRowsOwnMethodsRead() {
+        List<User> users = IntStream.range(0, 5_000)
+                .mapToObj(n -> new User(n * 7919 % 90, "user" + n))
+                .toList();
+        SerializableComparator<User> byAge = (left, right) -> Integer.compare(left.age(), right.age());
+        try (TestCluster cluster = TestCluster.of(1, 2, directory, "evenkeel.default.parallelism", "2")) {
+            assertThat(cluster.session().of(users).cache().orderBy(byAge).collect())
+                    .isEqualTo(users.stream().sorted(byAge).toList());
         }
     }
 
