@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * once, when the first row needs it. Confined to the task's thread.
  */
 final class LookupColumn implements CallResults.Step {
+    /** The size of the cache is checked between batches, so strings are not cached if one batch has more than this. */
+    private static final int MAX_NEW_CHARACTERS = 1 << 18;
+
     private final LookupEntries entries;
     private final int numbers;
     private final RecordShape.@Nullable Component component;
@@ -34,8 +37,7 @@ final class LookupColumn implements CallResults.Step {
     private long[] unconverted = {};
     private @Nullable Object[] objects = {};
 
-    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
-    private int prefetched;
+    private boolean hasLongStrings;
 
     private LookupColumn(LookupEntries entries, int numbers, Class<?> type, RecordShape.@Nullable Component component) {
         this.entries = entries;
@@ -71,10 +73,12 @@ final class LookupColumn implements CallResults.Step {
             strings = results.types().contains(String.class) ? new DistinctValues(Concatenation.STRINGS) : null;
         }
         long[] wanted = registers[numbers].words(count);
-        if (!entries.isCached()) {
+        if (entries.isCached() && !hasLongStrings) {
+            convertNew(wanted, count);
+        }
+        if (!entries.isCached() || hasLongStrings) {
             return convert(wanted, count);
         }
-        convertNew(wanted, count);
         for (int i = 0; i < outputs.length; i++) {
             gather(words[i], wanted, count, outputs[i].open(count));
             outputs[i].use(strings == null ? null : strings.dictionary());
@@ -102,6 +106,9 @@ final class LookupColumn implements CallResults.Step {
         }
         long before = bytes();
         Vector[] converted = convert(unconverted, added);
+        if (hasLongStrings) {
+            return;
+        }
         for (int i = 0; i < words.length; i++) {
             long[] fresh = (strings == null ? converted[i] : strings.ids(converted[i], added, true)).words(added);
             words[i] = words[i].length < entries.capacity() ? Arrays.copyOf(words[i], entries.capacity()) : words[i];
@@ -124,11 +131,11 @@ final class LookupColumn implements CallResults.Step {
             Object value = present(entries.value(wanted[row]));
             objects[row] = component == null ? value : component.valueOf(value);
         }
-        int sum = 0;
+        long length = 0;
         for (int row = 0; row < count; row++) {
-            sum += objects[row] instanceof String text ? text.length() : 0;
+            length += objects[row] instanceof String text ? text.length() : 0;
         }
-        prefetched = sum;
+        hasLongStrings |= length > MAX_NEW_CHARACTERS;
         results.nextBatch(count);
         for (int row = 0; row < count; row++) {
             results.store(present(objects[row]), row);

@@ -163,6 +163,25 @@ final class VectorizedLookupsTest {
     }
 
     @Test
+    void longStringsAreNotCached() {
+        Map<Integer, String> table = table(5_000, n -> n + "x".repeat(600));
+        ExpressionCompiler compiler = new ExpressionCompiler(new RowForm.Column(0, int.class), new FunctionResources());
+        LookupEntries entries = new LookupEntries(table, compiler.load(compiler.rows), compiler.resources);
+        RowForm.Column texts = (RowForm.Column)
+                LookupColumn.compile(compiler, entries, compiler.program.add(entries), String.class, null);
+        Vector keys = new Vector();
+        for (int first = 0; first < 5_000; first += 1_000) {
+            for (int row = 0; row < 1_000; row++) {
+                keys.open(1_000)[row] = 2L * (first + row);
+            }
+            Vector found = compiler.program.run(new Vector[] {keys}, compiler.resources.allRows, 1_000)[texts.number()];
+
+            assertThat(found.value(7)).isEqualTo(table.get(2 * (first + 7)));
+            assertThat(found.dictionary().size()).isLessThan(3_000);
+        }
+    }
+
+    @Test
     void repeatedResultsDoNotAccumulateACopyOfTheTable() {
         CallResults results = new CallResults(String.class, VectorWriter.Usage.SCAN);
         for (int batch = 0; batch < 20; batch++) {
