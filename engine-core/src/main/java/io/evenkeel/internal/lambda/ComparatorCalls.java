@@ -180,11 +180,19 @@ final class ComparatorCalls {
         String name = method.getName();
         if (!name.startsWith("thenComparing")) {
             return create(name, arguments, values);
+        } else if (placesNulls(arguments.get(0))) {
+            return null; // the JDK does not pass two nulls on to the second comparator
         }
         Value second = method.getParameterTypes()[0] == Comparator.class
                 ? arguments.get(1)
                 : create(name.replace("thenC", "c"), arguments.subList(1, arguments.size()), values);
         return second == null ? null : values.struct(Then.class, List.of(arguments.get(0), second));
+    }
+
+    private static boolean placesNulls(Value order) {
+        return order instanceof Value.Struct reversed && order.type() == Reversed.class
+                ? placesNulls(reversed.parts().get(0))
+                : order.type() == NullsFirst.class || order.type() == NullsLast.class;
     }
 
     private static @Nullable Value create(String factory, List<Value> arguments, ValueOperations values) {
@@ -194,6 +202,8 @@ final class ComparatorCalls {
             case "reversed" -> values.struct(Reversed.class, arguments);
             case "comparing" ->
                 values.struct(ByKey.class, arguments.size() == 2 ? arguments : List.of(arguments.get(0), NATURAL));
+            case "nullsFirst" -> values.struct(NullsFirst.class, arguments);
+            case "nullsLast" -> values.struct(NullsLast.class, arguments);
             case "comparingInt" -> values.struct(ByInt.class, arguments);
             case "comparingLong" -> values.struct(ByLong.class, arguments);
             case "comparingDouble" -> values.struct(ByDouble.class, arguments);

@@ -70,7 +70,12 @@ final class InferredOrderTest {
         }
     }
 
+    private static final Comparator<Item> UNNAMED_LAST = Comparator.comparing(
+                    Item::name, Comparator.nullsLast(Comparator.<String>reverseOrder()))
+            .thenComparing(Item::rank, Comparator.nullsFirst(Comparator.naturalOrder()));
+
     private static final List<SerializableComparator<Item>> NULL_SAFE = List.of(
+            (a, b) -> UNNAMED_LAST.compare(a, b),
             comparing(Item::name).thenComparing(Item::time),
             ascending(Item::rank).nullsLast().then(descending(Item::name)).then(descending(Item::id)),
             descending(Item::level).nullsFirst().then(ascending(Item::price)).reversed(),
