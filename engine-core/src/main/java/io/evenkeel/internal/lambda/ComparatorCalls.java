@@ -190,9 +190,10 @@ final class ComparatorCalls {
     }
 
     private static boolean placesNulls(Value order) {
-        return order instanceof Value.Struct reversed && order.type() == Reversed.class
-                ? placesNulls(reversed.parts().get(0))
-                : order.type() == NullsFirst.class || order.type() == NullsLast.class;
+        if (order instanceof Value.Struct reversed && order.type() == Reversed.class) {
+            return placesNulls(reversed.parts().get(0));
+        }
+        return order.type() == NullsFirst.class || order.type() == NullsLast.class;
     }
 
     private static @Nullable Value create(String factory, List<Value> arguments, ValueOperations values) {

@@ -103,7 +103,7 @@ final class InferredOrderTest {
             });
 
     private static final List<SerializableComparator<Item>> OTHERS = List.of(
-            (a, b) -> 0,
+            (unusedLeft, unusedRight) -> 0,
             ascending(Item::score),
             (a, b) -> a.rank() - b.rank(),
             (a, b) -> a.name().compareToIgnoreCase(b.name()),
