@@ -8,6 +8,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.AbstractList;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
@@ -67,6 +69,9 @@ record CopyStrategy(
             LongSummaryStatistics.class,
             DoubleSummaryStatistics.class);
 
+    /** Their fields are cached views and a modification count, which a copy starts without. */
+    private static final Set<Class<?>> SKELETONS = Set.of(AbstractMap.class, AbstractList.class);
+
     private static final int MAX_RECORD_DEPTH = 4;
 
     private static final ClassValue<CopyStrategy> STRATEGIES = new ClassValue<>() {
@@ -119,6 +124,11 @@ record CopyStrategy(
             return new CopyStrategy(Kind.DATE);
         }
         List<Field> fields = instanceFields(type);
+        if (!ClassFiles.isJdk(type) && !Serializable.class.isAssignableFrom(type)) {
+            fields = fields.stream()
+                    .filter(field -> !SKELETONS.contains(field.getDeclaringClass()))
+                    .toList();
+        }
         if (!fields.stream().allMatch(CopyStrategy::isAccessible)) {
             boolean isCopyable = COPIED_BY_METHODS.contains(type) || Serializable.class.isAssignableFrom(type);
             return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.UNCOPYABLE);

@@ -329,6 +329,30 @@ class ValueCopierTest {
         assertThat(ValueCopier.copy(ranking).heaps.get(0).peek()).isEqualTo("b");
     }
 
+    /** Like the tables of Guava, it reads its content through a cached view. */
+    private static final class Counts {
+        private final Map<String, Integer> content = new HashMap<>();
+
+        private final Map<String, Integer> view = new AbstractMap<>() {
+            @Override
+            public Set<Entry<String, Integer>> entrySet() {
+                return content.entrySet();
+            }
+        };
+    }
+
+    @Test
+    void aViewOfTheApplicationReadsTheCopy() {
+        Counts counts = new Counts();
+        counts.content.put("a", 1);
+        assertThat(counts.view.keySet()).containsExactly("a");
+
+        Counts copy = ValueCopier.copy(counts);
+        counts.content.put("b", 2);
+
+        assertThat(copy.view.keySet()).containsExactly("a");
+    }
+
     private static final class Cell implements Serializable {
         private static final long serialVersionUID = 1L;
         long count;
