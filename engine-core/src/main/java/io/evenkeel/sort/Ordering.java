@@ -18,8 +18,9 @@ import java.util.List;
  *
  * <p>As in SQL, {@code -0.0} ties with {@code 0.0}, and times with an offset or a zone are compared as instants.
  *
- * <p>An ordering can be passed wherever a comparator is expected. {@code orderBy} and windows extract its fields once per row and
- * compare them in binary form. Other sorts do so for fields that need no computation, of an ordering or any comparator. Immutable.
+ * <p>An ordering can be passed wherever a comparator is expected. {@code orderBy} and windows extract its fields once
+ * per row and compare them in binary form. Other sorts do so for fields that need no computation, of an ordering or any
+ * comparator. Immutable.
  *
  * @param <T> the row type
  */

@@ -17,8 +17,18 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Copies an object by Java serialization within one JVM. The caller copies the parts that would not survive it, and the mutable leaves, to which it may have other references. Stateless. */
+/**
+ * Copies an object by Java serialization within one JVM. The caller copies the parts that would not survive it, and the
+ * mutable leaves, to which it may have other references. Stateless.
+ */
 final class SerializedCopy {
+    /** A serialization proxy does not count, since only the stream turns it into the object that it stands for. */
+    private static final ClassValue<Boolean> IS_MUTABLE_LEAF = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return CopyStrategy.of(type).isMutableLeaf() && !ClassTraits.resolvesOnRead(type);
+        }
+    };
 
     private SerializedCopy() {}
 
@@ -44,11 +54,6 @@ final class SerializedCopy {
                 .anyMatch(field -> !Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
-    /** A serialization proxy does not count, since only the stream turns it into the object that it stands for. */
-    private static boolean isMutableLeaf(Class<?> type) {
-        return CopyStrategy.of(type).isMutableLeaf() && !ClassTraits.resolvesOnRead(type);
-    }
-
     private static byte[] write(Object value, Map<String, Class<?>> classes, List<Object> parts) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
@@ -66,7 +71,7 @@ final class SerializedCopy {
                 if (part instanceof Serializable
                         && !(part instanceof Pair)
                         && !losesFields(part.getClass())
-                        && !isMutableLeaf(part.getClass())) {
+                        && !IS_MUTABLE_LEAF.get(part.getClass())) {
                     return part;
                 }
                 parts.add(part);

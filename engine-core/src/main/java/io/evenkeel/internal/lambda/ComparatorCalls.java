@@ -24,8 +24,9 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Models the comparators that {@link Comparator#comparing} and its like build, and {@link Ordering}. Their own bytecode is not followed,
- * so each becomes a record with equivalent code, which is only interpreted and never runs. Stateless.
+ * Models the comparators that {@link Comparator#comparing} and its like build, and {@link Ordering}. Their own
+ * bytecode is not followed, so each becomes a record with equivalent code, which is only interpreted and never runs.
+ * Stateless.
  */
 final class ComparatorCalls {
     static final Value NATURAL = new Value.Instance(Natural.class, false);

@@ -66,15 +66,20 @@ final class EnumOperations {
         if (path.isNull(left) || path.isNull(right)) {
             return path.isNull(left) && path.isNull(right);
         }
-        Value one = left.type() == right.type() && left.type().isEnum() ? ordinal(left) : null;
-        Value other = one == null ? null : ordinal(right);
-        return (one == null || other == null) ? path.holds(new Decision.Other()) : path.areEqual(one, other);
+        List<Value> both = ordinals(left, right);
+        return both.isEmpty() ? path.holds(new Decision.Other()) : path.areEqual(both.get(0), both.get(1));
     }
 
     private @Nullable Value difference(Value left, Value right) {
+        List<Value> both = ordinals(left, right);
+        return both.isEmpty() ? null : expressions.operator("-", int.class, both.get(0), both.get(1));
+    }
+
+    /** Returns the ordinals of two values of one enum, or none. */
+    private List<Value> ordinals(Value left, Value right) {
         Value one = left.type() == right.type() && left.type().isEnum() ? ordinal(left) : null;
         Value other = one == null ? null : ordinal(right);
-        return one == null || other == null ? null : expressions.operator("-", int.class, one, other);
+        return one == null || other == null ? List.of() : List.of(one, other);
     }
 
     private @Nullable Value ordinal(Value value) {

@@ -121,7 +121,7 @@ final class KeyNormalizer {
                 type.type() == String.class && type.ownCodec().ordered()
                         ? (keys, row, out) -> writeString(keys.column(column), row, out)
                         : null;
-            case NULLABLE -> columns(List.of(new SortColumn(type, column, ASCENDING)), comparables);
+            case NULLABLE -> throw new IllegalArgumentException("the caller writes the null flag");
             case LOGICAL ->
                 type.type() == BigDecimal.class
                         ? (keys, row, out) -> writeDecimal(keys, column, row, out)

@@ -26,10 +26,8 @@ public final class BatchView {
 
     private final RowType rowType;
 
-    /** The null flags that the form leaves out since they were always set, and those that were not. */
-    private final BitSet assumedPresent = new BitSet();
-
-    private final BitSet hasNulls = new BitSet();
+    /** The form leaves out the null flags that were always set. */
+    private final ObservedNulls nulls;
 
     /** The columns of mutable values. Each row gets one object of its own, which all steps share. */
     private final BitSet mutable = new BitSet();
@@ -37,18 +35,18 @@ public final class BatchView {
     private RecordLoops loops;
 
     public BatchView(RowType rowType) {
-        this(rowType, new BitSet());
+        this(rowType, new ObservedNulls());
     }
 
-    private BatchView(RowType rowType, BitSet knownNulls) {
+    private BatchView(RowType rowType, ObservedNulls nulls) {
         this.rowType = rowType;
-        this.hasNulls.or(knownNulls);
+        this.nulls = nulls;
         this.loops = RecordLoops.of(form(rowType, 0));
     }
 
-    /** Returns the form of rows in which only the parts with some null flags may be null. */
-    public static RowForm formOf(RowType rowType, BitSet nullFlags) {
-        return new BatchView(rowType, nullFlags).loops.form();
+    /** Returns the form of rows in which only the parts that have had a null may be null. */
+    public static RowForm formOf(RowType rowType, ObservedNulls nulls) {
+        return new BatchView(rowType, nulls).loops.form();
     }
 
     public RowType rowType() {
@@ -84,7 +82,9 @@ public final class BatchView {
     private Vector[] columns(Batch batch) {
         Vector[] columns = new Vector[batch.columns()];
         Arrays.setAll(columns, batch::column);
-        adapt(batch);
+        if (nulls.observe(batch)) {
+            loops = RecordLoops.of(form(rowType, 0));
+        }
         return columns;
     }
 
@@ -99,18 +99,6 @@ public final class BatchView {
         return new Shared(view.loops.form(), columns);
     }
 
-    /** Makes the parts nullable that have a null in this batch. */
-    private void adapt(Batch batch) {
-        for (int flag = assumedPresent.nextSetBit(0); flag >= 0; flag = assumedPresent.nextSetBit(flag + 1)) {
-            Vector isPresent = batch.column(flag);
-            isPresent.settle(batch.size());
-            hasNulls.set(flag, !isPresent.isAlwaysSet());
-        }
-        if (hasNulls.intersects(assumedPresent)) {
-            loops = RecordLoops.of(form(rowType, 0));
-        }
-    }
-
     /** Returns the form of a part whose columns start at {@code first}. */
     private RowForm form(RowType part, int first) {
         if (part.parts().isEmpty()) {
@@ -122,8 +110,10 @@ public final class BatchView {
             return RowForm.Logical.of(LogicalType.of(part.type()).orElseThrow(), () -> next[0]++);
         } else if (part.kind() == RowType.Kind.NULLABLE) {
             RowForm value = form(part.withoutNull(), first + 1);
-            assumedPresent.set(first, !hasNulls.get(first) && part.withoutNull().kind() != RowType.Kind.ENCODED);
-            return hasNulls.get(first) ? new OrNull(first, value) : value;
+            if (part.withoutNull().kind() != RowType.Kind.ENCODED) {
+                nulls.watch(first);
+            }
+            return nulls.hasNull(first) ? new OrNull(first, value) : value;
         }
         return partsOf(part, first);
     }

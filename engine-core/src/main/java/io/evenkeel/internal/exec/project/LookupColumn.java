@@ -73,10 +73,7 @@ final class LookupColumn implements CallResults.Step {
             strings = results.types().contains(String.class) ? new DistinctValues(Concatenation.STRINGS) : null;
         }
         long[] wanted = registers[numbers].words(count);
-        if (entries.isCached() && !hasLongStrings) {
-            convertNew(wanted, count);
-        }
-        if (!entries.isCached() || hasLongStrings) {
+        if (!entries.isCached() || hasLongStrings || !convertNew(wanted, count)) {
             return convert(wanted, count);
         }
         for (int i = 0; i < outputs.length; i++) {
@@ -93,7 +90,8 @@ final class LookupColumn implements CallResults.Step {
         }
     }
 
-    private void convertNew(long[] wanted, int count) {
+    /** Caches the entries that are not yet converted. Returns false if their strings are too long for that. */
+    private boolean convertNew(long[] wanted, int count) {
         unconverted = unconverted.length < count ? new long[count] : unconverted;
         int added = 0;
         for (int row = 0; row < count; row++) {
@@ -102,12 +100,12 @@ final class LookupColumn implements CallResults.Step {
             }
         }
         if (added == 0) {
-            return;
+            return true;
         }
         long before = bytes();
         Vector[] converted = convert(unconverted, added);
         if (hasLongStrings) {
-            return;
+            return false;
         }
         for (int i = 0; i < words.length; i++) {
             long[] fresh = (strings == null ? converted[i] : strings.ids(converted[i], added, true)).words(added);
@@ -118,6 +116,7 @@ final class LookupColumn implements CallResults.Step {
             }
         }
         entries.addColumnBytes(bytes() - before);
+        return true;
     }
 
     private long bytes() {

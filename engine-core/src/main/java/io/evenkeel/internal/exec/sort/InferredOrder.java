@@ -4,13 +4,12 @@ import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ObservedNulls;
 import io.evenkeel.internal.sort.OrderSource;
 import io.evenkeel.internal.sort.SortColumn;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,17 +25,13 @@ import org.jspecify.annotations.Nullable;
  * task's thread.
  */
 public final class InferredOrder implements OrderSource {
-    private final RowType keyType;
     private final Comparator<Object> comparator;
     private final SortOrder called;
 
     /** The nodes of the key type with their first columns, each before its parts. */
     private final List<Node> nodes = new ArrayList<>();
 
-    /** The null flags that were always set so far, and the others. */
-    private final BitSet assumedPresent = new BitSet();
-
-    private final BitSet hasNulls = new BitSet();
+    private final ObservedNulls nulls = new ObservedNulls();
 
     /** The sort columns of each compared value, by its first column; null before the first keys. */
     private @Nullable Map<Integer, List<SortColumn>> proven;
@@ -49,20 +44,11 @@ public final class InferredOrder implements OrderSource {
         }
     }
 
-    private record Natural() implements Comparator<Object> {
-        @Override
-        @SuppressWarnings("unchecked") // it is only analysed, for a comparable class
-        public int compare(Object left, Object right) {
-            return ((Comparable<Object>) left).compareTo(right);
-        }
-    }
-
     private InferredOrder(SortOrder called, Comparator<Object> comparator) {
-        this.keyType = called.keyType();
         this.comparator = comparator;
         this.called = called;
         this.current = called;
-        addNodes(keyType, 0);
+        addNodes(called.keyType(), 0);
     }
 
     /** Returns the cheapest way to compare keys of a type in an order. */
@@ -76,7 +62,7 @@ public final class InferredOrder implements OrderSource {
         nodes.add(new Node(type, column));
         boolean isNullable = type.kind() == RowType.Kind.NULLABLE;
         if (isNullable) {
-            assumedPresent.set(column);
+            nulls.watch(column);
         }
         int next = isNullable ? column + 1 : column;
         for (RowType part : type.parts()) {
@@ -94,7 +80,7 @@ public final class InferredOrder implements OrderSource {
     @SuppressWarnings("ReferenceEquality") // there is one such order
     public void observe(Batch keys) {
         boolean hasGivenUp = proven != null && current == called;
-        if (hasGivenUp || (!findNewNulls(keys) && proven != null)) {
+        if (hasGivenUp || (!nulls.observe(keys) && proven != null)) {
             return;
         }
         Map<Integer, List<SortColumn>> columns = prove();
@@ -102,17 +88,6 @@ public final class InferredOrder implements OrderSource {
             proven = columns;
             current = columns.isEmpty() ? called : normalized(columns).orElse(called);
         }
-    }
-
-    private boolean findNewNulls(Batch keys) {
-        for (int flag = assumedPresent.nextSetBit(0); flag >= 0; flag = assumedPresent.nextSetBit(flag + 1)) {
-            Vector isPresent = keys.column(flag);
-            isPresent.settle(keys.size());
-            hasNulls.set(flag, !isPresent.isAlwaysSet());
-        }
-        boolean areNew = hasNulls.intersects(assumedPresent);
-        assumedPresent.andNot(hasNulls);
-        return areNew;
     }
 
     private Map<Integer, List<SortColumn>> prove() {
@@ -128,14 +103,19 @@ public final class InferredOrder implements OrderSource {
                     && type.kind() == RowType.Kind.PARTS
                     && Comparable.class.isAssignableFrom(type.type())) {
                 end = node.end();
-                prove(new Natural(), node).ifPresent(found -> columns.put(node.column(), found));
+                prove(naturalOrder(), node).ifPresent(found -> columns.put(node.column(), found));
             }
         }
         return columns;
     }
 
+    @SuppressWarnings("unchecked") // it is only analysed, for a comparable class
+    private static Comparator<Object> naturalOrder() {
+        return (Comparator<Object>) (Comparator<?>) Comparator.<String>naturalOrder();
+    }
+
     private Optional<List<SortColumn>> prove(Comparator<Object> order, Node value) {
-        RowForm form = BatchView.formOf(value.type(), hasNulls.get(value.column(), value.end()));
+        RowForm form = BatchView.formOf(value.type(), nulls.within(value.column(), value.end()));
         return ComparatorProof.of(order, form)
                 .map(fields -> fields.stream()
                         .map(field -> sortColumn(field, value.column()))
@@ -154,7 +134,7 @@ public final class InferredOrder implements OrderSource {
 
     private Optional<SortOrder> normalized(Map<Integer, List<SortColumn>> columns) {
         return comparator instanceof KeyOrder fields
-                ? SortOrder.normalized(keyType, fields, columns)
-                : SortOrder.normalized(keyType, Objects.requireNonNull(columns.get(0)));
+                ? SortOrder.normalized(called.keyType(), fields, columns)
+                : SortOrder.normalized(called.keyType(), Objects.requireNonNull(columns.get(0)));
     }
 }
