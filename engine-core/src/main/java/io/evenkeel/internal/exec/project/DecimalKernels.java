@@ -166,8 +166,10 @@ final class DecimalKernels {
         int scale = program.map(
                 left.second(),
                 right.second(),
-                (one, other) ->
-                        scaleWord(Math.max(storedScale(one), storedScale(other)), Math.max(scale(one), scale(other))));
+                (one, other) -> one == other
+                        ? one
+                        : scaleWord(
+                                Math.max(storedScale(one), storedScale(other)), Math.max(scale(one), scale(other))));
         return decimal(
                 program.map(
                         raised(left.first(), left.second(), scale),
@@ -179,7 +181,9 @@ final class DecimalKernels {
     /** Returns an unscaled value at the stored scale of another scale word if that is larger, and otherwise unchanged. */
     private int raised(int unscaled, int scale, int wanted) {
         int factor = program.map(
-                scale, wanted, (from, to) -> powerOfTen(Math.max(0, (long) storedScale(to) - storedScale(from))));
+                scale,
+                wanted,
+                (from, to) -> from == to ? 1 : powerOfTen(Math.max(0, (long) storedScale(to) - storedScale(from))));
         return multiplied(unscaled, factor);
     }
 
