@@ -73,6 +73,16 @@ public enum DataFormat {
         return rows;
     }
 
+    /** Returns whether rows of a class can be written. */
+    public boolean canWrite(Class<?> type) {
+        try {
+            requireWritable(type, List.of());
+            return true;
+        } catch (EngineException e) {
+            return false;
+        }
+    }
+
     /** Returns whether it holds values of a type, not counting the properties of nested rows. */
     public boolean holds(ValueType type, boolean isRead) {
         if (type instanceof ValueType.Scalar) {

@@ -3,13 +3,14 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PrunedParts;
 import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
             if (analysis.consumed().isAll()
                     || !(analysis.result() instanceof Value.Input argument)
                     || !argument.path().isEmpty()
-                    || !hasSimpleValues(analysis.rowType())
+                    || !isData(analysis.rowType())
                     || !(analysis.isPure() || isPureOnBeans(function, analysis.rowType()))
                     || componentTypes(analysis.rowType()).allMatch(Class::isPrimitive)) {
                 return Optional.empty();
@@ -83,10 +84,12 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
                             .isPure();
         }
 
-        private static boolean hasSimpleValues(Class<?> rows) {
-            return (rows.isRecord() ? RecordShape.isPlain(rows) : RecordShape.isPlainBean(rows))
-                    && componentTypes(rows)
-                            .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type));
+        /** Returns whether rows have only simple values, and collections and rows of these, so that their bytes can replace them. */
+        private static boolean isData(Class<?> rows) {
+            if (!(rows.isRecord() ? RecordShape.isPlain(rows) : RecordShape.isPlainBean(rows))) {
+                return false;
+            }
+            return componentTypes(rows).allMatch(ComputedColumns::canHold) || DataFormat.PARQUET.canWrite(rows);
         }
 
         private static Stream<Class<?>> componentTypes(Class<?> rows) {

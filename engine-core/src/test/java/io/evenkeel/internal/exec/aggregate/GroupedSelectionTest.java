@@ -20,9 +20,11 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -278,6 +280,32 @@ final class GroupedSelectionTest {
                 assertThat(actual).hasToString(expected.toString());
             }
         }
+    }
+
+    record Basket(int version, Contact owner, List<String> items, Map<String, Long> counts) {}
+
+    record Opaque(int version, String name, Runnable callback) {}
+
+    private static <T> Optional<Selection> selectionOf(SerializableBiFunction<T, T, T> reduce) {
+        return Selection.of((ObjectCombiner<?, ?>) Combiners.reducing(reduce));
+    }
+
+    @Test
+    void selectedRowsMayHaveCollectionsAndNestedRowsButNoOtherObjects() throws Exception {
+        assertThat(selectionOf((Opaque a, Opaque b) -> a.version() < b.version() ? b : a))
+                .isEmpty();
+        assertThat(selectionOf((Basket a, Basket b) -> a.items().addAll(b.items()) ? a : b))
+                .isEmpty();
+        GroupedSelection states = new GroupedSelection(
+                new SelectionInput(selectionOf((Basket a, Basket b) -> a.version() < b.version() ? b : a)
+                        .orElseThrow()),
+                codecs);
+        List<String> reused = new ArrayList<>(List.of("first"));
+        states.resize(1, SpareArrays.NONE);
+        states.create(0, new Basket(2, null, reused, Map.of("a", 1L)));
+        reused.add("second");
+        states.add(0, new Basket(1, null, reused, Map.of()));
+        assertThat(states.get(0)).isEqualTo(new Basket(2, null, List.of("first"), Map.of("a", 1L)));
     }
 
     @Test
