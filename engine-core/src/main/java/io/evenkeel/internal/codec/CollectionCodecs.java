@@ -35,7 +35,7 @@ final class CollectionCodecs {
 
         private final int number;
         private final String descriptor;
-        private final WrappedCollections wrapped;
+        final WrappedCollections wrapped;
         final CodecRegistry registry;
         final ElementsCodec elements;
 
@@ -184,7 +184,7 @@ final class CollectionCodecs {
         }
     }
 
-    private static final class MapCodec extends CollectionCodec {
+    private static final class MapCodec extends CollectionCodec implements MapEncoding {
 
         MapCodec(CodecRegistry registry, ElementsCodec elements) {
             super(27, JdkCollections.MAP, registry, elements);
@@ -195,6 +195,15 @@ final class CollectionCodecs {
             Map<?, ?> map = (Map<?, ?>) value;
             elements.write(map.keySet(), out);
             elements.write(map.values(), out);
+        }
+
+        @Override
+        public void writeUnmodifiable(List<@Nullable Object> keys, List<@Nullable Object> values, ByteWriter out) {
+            writeKind(CollectionKind.WRAPPER, out);
+            wrapped.writeUnmodifiable(this, out, () -> {
+                elements.write(keys, out);
+                elements.write(values, out);
+            });
         }
 
         @Override

@@ -83,6 +83,14 @@ final class WrappedCollections {
         out.writeBytes(stream, 0, stream.length);
     }
 
+    /** Writes an unmodifiable map or set, given the codec of the collection that it wraps and what writes that. */
+    void writeUnmodifiable(Codec<Object> codec, ByteWriter out, Runnable collection) {
+        out.writeVarInt(1);
+        registry.tags().writeReference(codec, out);
+        collection.run();
+        out.writeVarInt(0);
+    }
+
     @SuppressWarnings("NullAway") // nested objects are never null
     Object read(ByteReader in) {
         List<Object> nested = Arrays.asList(elements.read(in));

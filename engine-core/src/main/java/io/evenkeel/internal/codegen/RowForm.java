@@ -14,6 +14,7 @@ import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -125,10 +126,10 @@ public sealed interface RowForm extends InputShape {
         return parts().stream().anyMatch(part -> part.createsObjects(read));
     }
 
-    /** Returns whether one of some columns holds {@linkplain #elementType scanned lists}. */
+    /** Returns whether one of some columns holds scanned {@linkplain #elementType lists} or {@linkplain #mapValueType maps}. */
     default boolean hasScannedList(BitSet read) {
         return this instanceof Column column
-                ? read.get(column.number()) && column.elementType() != null
+                ? read.get(column.number()) && column.childType() != null
                 : parts().stream().anyMatch(part -> part.hasScannedList(read));
     }
 
@@ -169,11 +170,11 @@ public sealed interface RowForm extends InputShape {
     /**
      * The value in a column. A number is boxed where an object is expected.
      *
-     * @param elementType see {@link InputShape#elementType}
+     * @param childType the class of the elements of scanned lists, or of the values of scanned maps; otherwise null
      */
-    record Column(int number, Class<?> type, @Nullable Class<?> elementType) implements RowForm {
+    record Column(int number, Class<?> type, @Nullable Class<?> childType) implements RowForm {
 
-        /** Returns the form of values that are no scanned lists. */
+        /** Returns the form of values that are no scanned lists or maps. */
         public Column(int number, Class<?> type) {
             this(number, type, null);
         }
@@ -184,13 +185,23 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
+        public @Nullable Class<?> elementType() {
+            return type == List.class ? childType : null;
+        }
+
+        @Override
+        public @Nullable Class<?> mapValueType() {
+            return type == Map.class ? childType : null;
+        }
+
+        @Override
         public boolean isNullable() {
             return !type.isPrimitive();
         }
 
         @Override
         public Column moved(int by) {
-            return new Column(number + by, type, elementType);
+            return new Column(number + by, type, childType);
         }
     }
 

@@ -13,6 +13,7 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,11 @@ public final class SchemaRowCode {
     static boolean hasType(RowForm values, ColumnType type) {
         if (type.javaClass() == Row.class) {
             return type.fields().equals(Optional.ofNullable(values.schema()));
+        } else if (type.javaClass() == Map.class) {
+            List<ColumnType> entry = type.arguments();
+            return entry.get(0).javaClass() == String.class
+                    && values.mapValueType() == entry.get(1).javaClass()
+                    && isPlain(entry.get(1));
         }
         return type.javaClass() == List.class
                 ? values.elementType() == type.arguments().get(0).javaClass() && isReadAsDeclared(type)

@@ -176,6 +176,8 @@ final class ExpressionBuilder {
             return formatted;
         } else if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
             return lookups.call(method, arguments);
+        } else if (owner == Map.class && !arguments.isEmpty() && path.findings.mapValueType(arguments.get(0)) != null) {
+            return ScannedMaps.trace(path, this, method, arguments);
         } else if ((owner == List.class || owner == Collection.class)
                 && arguments.size() == 1
                 && !Modifier.isStatic(method.getModifiers())) {
@@ -369,7 +371,7 @@ final class ExpressionBuilder {
             return declared == value.type() && declared != byte.class && declared != short.class
                     ? call(method(String.class, "valueOf", declared), List.of(value))
                     : null;
-        } else if (path.shapeOf(value) != null && path.findings.isNullable(value)) {
+        } else if (value == Value.Special.NULL || (path.shapeOf(value) != null && path.findings.isNullable(value))) {
             return new Captured("null");
         }
         return value.type() == String.class

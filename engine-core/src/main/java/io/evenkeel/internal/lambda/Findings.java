@@ -304,6 +304,13 @@ final class Findings {
         return shape == null ? null : shape.elementType();
     }
 
+    /** Returns the {@linkplain InputShape#mapValueType class of its values} if a value is a scanned map; otherwise null. */
+    @Nullable
+    Class<?> mapValueType(Value value) {
+        InputShape shape = value instanceof Input input ? shapeOf(input) : null;
+        return shape == null ? null : shape.mapValueType();
+    }
+
     @Nullable
     InputShape shapeOf(Input input) {
         return rows == null ? null : rows.find(input);

@@ -43,6 +43,14 @@ public interface InputShape extends ClassScopedCache.Key {
         return null;
     }
 
+    /**
+     * Returns the class of the maps' values if the values are unmodifiable maps from strings to single values that a scan
+     * has created; otherwise null.
+     */
+    default @Nullable Class<?> mapValueType() {
+        return null;
+    }
+
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);

@@ -338,7 +338,7 @@ final class JdkCalls {
     }
 
     /** Excludes a local list, whose {@code equals} reads the object that it is compared with. */
-    private static boolean isSingleValue(Value value) {
+    static boolean isSingleValue(Value value) {
         return value instanceof Choice choice
                 ? choice.alternatives().stream().allMatch(JdkCalls::isSingleValue)
                 : value == Special.NULL || isImmutable(value.type());

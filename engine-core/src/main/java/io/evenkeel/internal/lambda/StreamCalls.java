@@ -8,6 +8,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -100,6 +101,8 @@ final class StreamCalls {
             return name.equals("hasNext") || name.equals("next") ? resultOf(method) : null;
         } else if (OPTIONAL_NUMBERS.contains(owner)) {
             return OF_OPTIONAL_NUMBERS.contains(name) || name.startsWith("getAs") ? resultOf(method) : null;
+        } else if (owner == Map.class) {
+            return ScannedMaps.pureCall(calls, method, arguments);
         } else if (owner == String.class || owner == Pattern.class) {
             return BaseStream.class.isAssignableFrom(method.getReturnType()) && JdkCalls.areInert(arguments)
                     ? VALUES

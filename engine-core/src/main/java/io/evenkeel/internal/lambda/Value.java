@@ -418,6 +418,15 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** A component of a record in a table. It takes the record and the index. */
         public static final String COMPONENT = "component";
 
+        /** The position of a key among the entries of a scanned map, or -1. It takes the map and a constant string. */
+        public static final String ENTRY = "entry";
+
+        /** Takes a scanned map and such a position, and is 0 if there is no entry or its value is null. */
+        public static final String HAS_VALUE = "hasValue";
+
+        /** Takes the same operands, and is that value. */
+        public static final String VALUE = "value";
+
         /** The ordinal of an enum constant. */
         public static final String ORDINAL = "ordinal";
 

@@ -5,12 +5,17 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the objects of lists that are stored as ranges of positions in child vectors. */
+/** Creates the objects of lists or maps that are stored as ranges of positions in child vectors. */
 @FunctionalInterface
 public interface ChildValues {
     /** Returns the element at a position. */
     @Nullable
     Object element(int position);
+
+    /** Returns the list or map of the elements in a range. */
+    default Object collection(int from, int to) {
+        return list(from, to);
+    }
 
     /** Returns the list of the elements in a range. All lists are of one kind, which is unmodifiable by default. */
     default List<@Nullable Object> list(int from, int to) {

@@ -8,6 +8,7 @@ import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.Utf8Strings;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -209,12 +210,18 @@ public final class Dictionary {
         return id < objects.length && objects[id] instanceof List<?> list ? list.size() : length(id);
     }
 
+    /** Returns whether all elements of a list or map are in the child vectors. */
+    public boolean isInChildVectors(int id) {
+        Object known = length(id) == 0 && id < objects.length ? objects[id] : null;
+        return known == null || (known instanceof Map<?, ?> map ? map.isEmpty() : ((List<?>) known).isEmpty());
+    }
+
     /** Returns the positions in the child vectors of all elements of the first lists; null if a list was added as an object. */
     public int @Nullable [] elementPositions(long[] ids, int count) {
         int total = 0;
         for (int row = 0; row < count; row++) {
             int id = (int) ids[row];
-            if (listSize(id) != length(id)) {
+            if (!isInChildVectors(id)) {
                 return null;
             }
             total = Math.addExact(total, length(id));
@@ -564,7 +571,7 @@ public final class Dictionary {
     private @Nullable Object materialize(int id) {
         if (elements != null) {
             objects = objects.length > id ? objects : Arrays.copyOf(objects, offsets.length);
-            objects[id] = elements.list(offsets[id], offsets[id + 1]);
+            objects[id] = elements.collection(offsets[id], offsets[id + 1]);
             return objects[id];
         }
         Object value = decode(id);

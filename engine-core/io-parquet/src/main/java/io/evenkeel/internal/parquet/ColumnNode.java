@@ -21,12 +21,13 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one component from its column chunks: a single value, a constant of the file, or a nested row or list of such. The elements of a list may have lists, but not be lists. Confined to one thread.
+ * Reads one component from its column chunks: a single value, a constant of the file, a map of single values, or a
+ * nested row or list of such. The elements of a list may have lists, but not be lists. Confined to one thread.
  */
 final class ColumnNode {
     private final ColumnReading reading;
     private final Property property;
-    /** The type of the property, or of the elements if it stands for those of a list. */
+    /** The type of the property, or of the elements if it stands for those of a list. Entries have that of their map. */
     private final ValueType type;
 
     /** The number of lists around it. */
@@ -71,7 +72,11 @@ final class ColumnNode {
         boolean isStored = !(reading instanceof FixedReading);
         this.path = isStored ? below(parentPath, reading.projection()) : parentPath;
         this.level = parentLevel + (isStored && reading.projection().isRepetition(Type.Repetition.OPTIONAL) ? 1 : 0);
-        if (reading instanceof GroupReading group) {
+        if (reading instanceof GroupReading group && type instanceof ValueType.MapOf map) {
+            for (ValueType part : List.of(map.key(), map.value())) {
+                children.add(new ColumnNode(group.parts().get(children.size()), property, part, path, level, depth));
+            }
+        } else if (reading instanceof GroupReading group) {
             for (Property inner : propertiesOf(type)) {
                 children.add(
                         new ColumnNode(group.parts().get(children.size()), inner, inner.type(), path, level, depth));
@@ -85,7 +90,9 @@ final class ColumnNode {
                         list.isWrapped() ? below(path, list.projection().getType(0)) : path,
                         level + 1,
                         depth + 1)
-                : null;
+                : reading instanceof MapReading map
+                        ? new ColumnNode(map.entries(), property, type, path, level + 1, depth + 1)
+                        : null;
     }
 
     private static List<String> below(List<String> path, Type column) {
@@ -116,6 +123,10 @@ final class ColumnNode {
             return !(isConverted && isInList)
                     && !(stored.element() instanceof FixedReading)
                     && supports(stored.element(), elementOf(type), false, list.elements(), true);
+        } else if (reading instanceof MapReading map) {
+            return column.entries() != null
+                    && map.entry().size() == 2
+                    && map.entry().stream().allMatch(ScalarReading.class::isInstance);
         } else if (reading instanceof GroupReading group && column.isNested()) {
             List<Property> inner = propertiesOf(type);
             return !group.columns().isEmpty()
@@ -273,7 +284,7 @@ final class ColumnNode {
     private void readLists(
             ColumnNode child, ComponentWriter into, RowSpan rows, List<Flag> flags, Supplier<ChunkPages> pages) {
         ListSlots found = openSlots(child, pages);
-        ListWriter list = Objects.requireNonNull(into.list());
+        ListWriter list = Objects.requireNonNull(reading instanceof MapReading ? into.entries() : into.list());
         RowSpan inLists = found.read(rows, list.size());
         if (into.isWanted()) {
             child.read(list.elements(), inLists, List.of(), pages);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -61,6 +62,11 @@ record MapReading(GroupType projection, List<ColumnReading> entry, String place)
         return entries.isRepetition(Type.Repetition.REPEATED)
                 && !entries.isPrimitive()
                 && entries.asGroupType().getFieldCount() <= 2;
+    }
+
+    /** Returns the reading of one entry with a value, as a pair. */
+    GroupReading entries() {
+        return GroupReading.of(projection.getType(0).asGroupType(), entry, found -> new Pair<>(found[0], found[1]));
     }
 
     @Override

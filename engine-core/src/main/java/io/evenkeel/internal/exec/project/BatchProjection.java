@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codec.ListEncoding;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
@@ -38,14 +37,17 @@ final class BatchProjection {
     /** Created when the first object is encoded. */
     private @Nullable ColumnWriter writer;
 
-    /** Created for the first lists in child vectors. */
-    private @Nullable ListEncoder lists;
+    /** Null unless the type is that of lists or maps. */
+    private final @Nullable CollectionEncoder collections;
 
     BatchProjection(RecordLoops records, RowForm form, Batch into) {
         this.records = records;
         this.form = form;
         this.into = into;
         RowType rowType = into.rowType();
+        this.collections = form instanceof Column && rowType.withoutNull().kind() == RowType.Kind.ENCODED
+                ? CollectionEncoder.of(rowType.withoutNull().ownCodec())
+                : null;
         this.rowColumns = form instanceof RowForm.Elements row && hasSchema(rowType.withoutNull(), row)
                 ? RowColumns.of(form).orElse(null)
                 : null;
@@ -160,7 +162,7 @@ final class BatchProjection {
         return true;
     }
 
-    /** Gathers ids and shares their dictionary, or encodes lists from their child vectors. Returns false if its encoding is not that of the type. */
+    /** Gathers ids and shares their dictionary, or encodes lists and maps from their child vectors. Returns false if its encoding is not that of the type. */
     private boolean takeIds(Vector source, int[] positions, int count) {
         RowType value = into.rowType().withoutNull();
         if (source.dictionary().size() == 1 && isNullable()) {
@@ -170,17 +172,14 @@ final class BatchProjection {
             return false;
         }
         boolean isEncoded = source.dictionary().isEncodedBy(value.ownCodec());
-        if (!isEncoded && (source.dictionary().listElements() == null || !(value.codec() instanceof ListEncoding))) {
+        if (!isEncoded && (source.dictionary().listElements() == null || collections == null)) {
             return false;
         }
         Vector ids = into.column(into.columns() - 1);
         ids.pick(source, positions, 0, count);
-        if (!isEncoded) {
-            lists = lists == null ? new ListEncoder(value.ownCodec()) : lists;
-            if (!lists.encode(ids, count)) {
-                ids.use(null);
-                return false;
-            }
+        if (!isEncoded && collections != null && !collections.encode(ids, count)) {
+            ids.use(null);
+            return false;
         }
         boolean hasNull = ids.hasZero(count);
         if (isNullable() && hasNull) {

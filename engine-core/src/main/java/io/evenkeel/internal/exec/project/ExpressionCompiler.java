@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +106,7 @@ final class ExpressionCompiler {
             compiled.putAll(FoldKernel.compile(this, result.fold()));
             form = compiled.get(expression);
         }
+        form = form != null ? form : MapKernels.compile(this, expression);
         form = form != null ? form : TableLookup.compile(this, expression);
         form = form != null ? form : SplitPairs.compile(this, expression);
         form = form != null ? form : NumberKernels.compile(this, expression);
@@ -152,18 +154,23 @@ final class ExpressionCompiler {
 
     /** Gathers a value of the batch without its null flags. */
     RowForm load(RowForm form) {
+        return load(form, program::load);
+    }
+
+    /** Does the same for any vectors, given the function that gathers a column into a register. */
+    RowForm load(RowForm form, IntUnaryOperator gather) {
         if (form instanceof OrNull nullable) {
-            return load(nullable.form());
+            return load(nullable.form(), gather);
         } else if (form instanceof Logical logical) {
             if (logical.overflow() >= 0) {
-                program.require(program.load(logical.overflow()), 0, 0);
+                program.require(gather.applyAsInt(logical.overflow()), 0, 0);
             }
             return logical(
                     logical.valueType(),
-                    program.load(logical.first()),
-                    logical.second() < 0 ? -1 : program.load(logical.second()));
+                    gather.applyAsInt(logical.first()),
+                    logical.second() < 0 ? -1 : gather.applyAsInt(logical.second()));
         } else if (form instanceof Column column && (column.type().isPrimitive() || column.type() == String.class)) {
-            return new Column(program.load(column.number()), column.type());
+            return new Column(gather.applyAsInt(column.number()), column.type());
         }
         throw new NotVectorizableException();
     }
@@ -181,6 +188,8 @@ final class ExpressionCompiler {
         if (form instanceof OrNull nullable) {
             int flag = program.load(nullable.number());
             return nullable.form().isNullable() ? program.mask(presence(nullable.form()), flag) : flag;
+        } else if (form instanceof Column map && map.mapValueType() != null) {
+            return program.load(map.number());
         }
         return form.valueType() == List.class ? lists(form) : ((Column) load(form)).number();
     }

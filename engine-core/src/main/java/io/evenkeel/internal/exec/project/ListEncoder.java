@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes lists from their child vectors without creating them: the inverse of {@link EncodedLists}. It projects a batch
  * of elements at a time. Confined to the task's thread.
  */
-final class ListEncoder {
+final class ListEncoder implements CollectionEncoder {
     private final Codec<Object> codec;
     private final ByteWriter out = new ByteWriter(0);
     private final int[] children = new int[Batch.MAX_ROWS];
@@ -39,8 +39,8 @@ final class ListEncoder {
         this.codec = codec;
     }
 
-    /** Replaces the first rows of a vector by their encoded lists. Returns false if these must be encoded as objects. */
-    boolean encode(Vector column, int count) {
+    @Override
+    public boolean encode(Vector column, int count) {
         Dictionary lists = column.dictionary();
         if (!(lists.listElements() instanceof ListElements child)) {
             return false;

@@ -57,7 +57,7 @@ public final class ComponentWriter {
         Class<?> type = present.valueType();
         this.kind = type.isPrimitive() ? PrimitiveKind.of(type) : null;
         this.isString = type == String.class;
-        this.list = layout.elements() == null ? null : new ListWriter(this, layout.elements());
+        this.list = layout.elements() == null ? null : new ListWriter(this, layout.elements(), isMap());
         this.vectors = form.columns().stream()
                 .mapToObj(number -> writers[number].vector())
                 .toArray(Vector[]::new);
@@ -75,7 +75,16 @@ public final class ComponentWriter {
 
     /** Returns the writer of a list's child vectors, or null if it has none. Lists may also be {@linkplain #set set} as objects. */
     public @Nullable ListWriter list() {
-        return list;
+        return isMap() ? null : list;
+    }
+
+    /** Does the same for the entries of a map. */
+    public @Nullable ListWriter entries() {
+        return isMap() ? list : null;
+    }
+
+    private boolean isMap() {
+        return layout.form().mapValueType() != null;
     }
 
     void setList(int row, int end, ChildValues elements) {

@@ -2,23 +2,28 @@ package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ListElements;
+import io.evenkeel.internal.exec.project.MapEntries;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowCreationException;
+import io.evenkeel.internal.vector.ChildValues;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.List;
 
 /**
- * Writes a column of lists as offsets into child vectors. A reader writes the elements of many lists to the child, column by column,
+ * Writes a column of lists or maps as offsets into child vectors. A reader writes the elements of many lists to the child, column by column,
  * and then ends each list. A list object is created only if a function or an operator asks for it. Confined to one thread.
  */
 public final class ListWriter implements ListElements {
     private final ComponentWriter column;
     private final ScanVectors child;
+    private final ChildValues reader;
     private int size;
 
-    ListWriter(ComponentWriter column, ScanLayout elements) {
+    /** @param isMap whether the lists are the entries of maps */
+    ListWriter(ComponentWriter column, ScanLayout elements, boolean isMap) {
+        this.reader = isMap ? new MapEntries(this) : this;
         this.column = column;
         this.child = new ScanVectors(elements);
     }
@@ -49,7 +54,7 @@ public final class ListWriter implements ListElements {
      */
     public void end(int row, int end, Property property) throws RowCreationException {
         if (!property.mapping().isConvertedInVectors()) {
-            column.setList(row, end, this);
+            column.setList(row, end, reader);
         } else {
             column.set(row, property.fromStored(list(size, end)));
         }
@@ -75,7 +80,7 @@ public final class ListWriter implements ListElements {
                 column.set(at + row, null);
             } else {
                 size += offsets.length((int) ids[row]);
-                column.setList(at + row, size, this);
+                column.setList(at + row, size, reader);
             }
         }
         elements().copy(source.elements(), positions, positions.length, first, lists);

@@ -1,19 +1,23 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.MapEntries;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,14 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mapping of a reader's rows to columns. Records, beans and rows with a schema are split, also when they are
- * nested; numbers and logical types become words; lists of all these have child vectors; any other value is one column.
+ * nested; numbers and logical types become words; lists of all these have child vectors, and so have maps from
+ * strings to single values; any other value is one column.
  * An {@code Optional} has the layout of its content, and only the form of its row creates it. Immutable.
  *
  * @param form creates the value, which is null where a nested row is absent
  * @param component the position of the value in its row; null for the row itself, for elements and for the columns of a
  *     schema
  * @param properties the layouts of a row's properties, in their order; empty for a value that is not split
- * @param elements the layout of the child vectors of a list, which have column numbers of their own; null for other
+ * @param elements the layout of the child vectors of a list or map, which have column numbers of their own; null for other
  *     values
  * @param isScalar whether the value is a single one that needs no conversion, so that equal bytes may share it
  * @param isConverted whether it is stored as another type than it declares
@@ -186,6 +191,14 @@ public record ScanLayout(
                     && form instanceof RowForm.Column column
                     && declared == List.class) {
                 form = new RowForm.Column(column.number(), declared, elements.valueType());
+            } else if (isStoredAsItIs
+                    && type instanceof ValueType.MapOf map
+                    && hasEntries(map)
+                    && form instanceof RowForm.Column column
+                    && declared == Map.class) {
+                elements = new Builder(0, enclosing).entries(map);
+                form = new RowForm.Column(
+                        column.number(), declared, Primitives.box(map.value().javaClass()));
             }
             return new ScanLayout(
                     form,
@@ -207,6 +220,21 @@ public record ScanLayout(
             }
             properties += count;
             return schema != null ? row(rowClass, schema) : row(rowClass, Objects.requireNonNull(components));
+        }
+
+        private static boolean hasEntries(ValueType.MapOf map) {
+            return map.key().javaClass() == String.class
+                    && map.value() instanceof ValueType.Scalar
+                    && LogicalType.isSingleValue(map.value().javaClass());
+        }
+
+        /** Returns the layout that {@link MapEntries} describes. */
+        private ScanLayout entries(ValueType.MapOf map) {
+            List<RecordShape.Component> components = RecordShape.of(Pair.class).components();
+            ScanLayout value = value(map.value(), Primitives.box(map.value().javaClass()), true, components.get(1));
+            ScanLayout key = value(map.key(), String.class, true, components.get(0));
+            RowForm form = new RowForm.OrNull(columns++, RowForm.Struct.pair(key.form(), value.form()));
+            return new ScanLayout(form, null, List.of(key, value), null, false, false);
         }
 
         private @Nullable ScanLayout elements(ValueType type) {

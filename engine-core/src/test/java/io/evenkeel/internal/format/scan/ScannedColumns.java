@@ -4,10 +4,12 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.TypeMapping;
+import io.evenkeel.record.Pair;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
-/** Puts records into the columns of a scan, with the elements of their lists in child vectors. */
+/** Puts records into the columns of a scan, with the elements of their lists and maps in child vectors. */
 public final class ScannedColumns {
     private ScannedColumns() {}
 
@@ -21,8 +23,13 @@ public final class ScannedColumns {
                 Object value = Objects.requireNonNull(layout.properties().get(i).component())
                         .valueOf(rows.get(row));
                 ComponentWriter column = vectors.root().property(i);
-                ListWriter list = column.list();
-                if (list != null && TypeMapping.storedForm(value) instanceof List<?> elements) {
+                ListWriter list = value instanceof Map ? column.entries() : column.list();
+                Object stored = value instanceof Map<?, ?> map
+                        ? map.entrySet().stream()
+                                .map(entry -> new Pair<>(entry.getKey(), entry.getValue()))
+                                .toList()
+                        : TypeMapping.storedForm(value);
+                if (list != null && stored instanceof List<?> elements) {
                     for (int element = 0; element < elements.size(); element++) {
                         list.elements().set(list.size() + element, elements.get(element));
                     }
