@@ -282,6 +282,29 @@ public final class CodecRegistry {
     }
 
     /**
+     * Works like {@link #widened} for keys that are compared. A short {@code List.of} of single values gets a codec for each
+     * element, so that it is hashed and compared in columns like a record.
+     */
+    public Codec<Object> widenedKey(@Nullable Codec<Object> present, @Nullable Object key) {
+        boolean isFirst = present == null || withoutNull(present) == none;
+        if (!isFirst || isForFiles || !(key instanceof List<?> list) || !isTuple(list)) {
+            return widened(present, key);
+        }
+        Codec<Object> own = new TupleCodec(
+                List.class,
+                list.stream().map(element -> chosenFor(element, 0, true)).toList());
+        return present == null ? own : orNull(own);
+    }
+
+    private static boolean isTuple(List<?> list) {
+        return !list.isEmpty()
+                && list.size() <= TupleCodec.MAX_LIST_SIZE
+                && TupleCodec.isListOf(list, list.size())
+                && list.stream()
+                        .allMatch(element -> element instanceof Enum || ConstantClasses.isValue(element.getClass()));
+    }
+
+    /**
      * Returns a codec that covers two codecs if they differ only in nullability, or one accepts only null. Tuples and
      * records are covered part by part.
      */
@@ -307,9 +330,16 @@ public final class CodecRegistry {
             Codec<Object> both = coveringParts(ofRecord, similar);
             return Optional.of(one instanceof NullableCodec || other instanceof NullableCodec ? orNull(both) : both);
         }
-        return second == none || first.descriptor().equals(second.descriptor())
-                ? Optional.of(orNull(first))
+        if (second == none || first.descriptor().equals(second.descriptor())) {
+            return Optional.of(orNull(first));
+        }
+        return isOfLists(first) && isOfLists(second)
+                ? Optional.of(orNull(forClass(ArrayList.class)))
                 : Optional.empty();
+    }
+
+    private static boolean isOfLists(Codec<Object> codec) {
+        return codec instanceof ListEncoding || (codec instanceof TupleCodec tuple && tuple.type() == List.class);
     }
 
     private Codec<Object> coveringParts(RecordCodec one, RecordCodec other) {

@@ -37,7 +37,7 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         LOGICAL,
         /** A null flag that is 1 where there is a value, followed by the columns of the value. */
         NULLABLE,
-        /** The columns of a record's components, a bean's fields, a row's values, or the elements of a fixed-length array. */
+        /** The columns of a record's components, a bean's fields, a row's values, or the elements of a fixed-length array or list. */
         PARTS
     }
 
@@ -158,9 +158,14 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return codec instanceof RowCodec row ? Optional.of(row.schema()) : Optional.empty();
     }
 
+    /** Returns whether the values are rows or lists with a part for each element. Both are hashed as lists. */
+    public boolean isList() {
+        return kind == Kind.PARTS && (type == Row.class || type == List.class);
+    }
+
     /** Returns whether the values are beans. They are stored in columns, but define their own equality. */
     public boolean isBean() {
-        return kind == Kind.PARTS && !type.isRecord() && !type.isArray() && type != Row.class;
+        return kind == Kind.PARTS && !type.isRecord() && !type.isArray() && !isList();
     }
 
     /** Returns whether the values may contain objects of the application's classes other than records and enums. */

@@ -7,17 +7,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of consecutive values, each with its own codec. Encodes the aggregation state of a group. Immutable.
+ * A fixed number of consecutive values, each with its own codec. Encodes the aggregation state of a group, or a
+ * key such as {@code List.of(a, b)}. It is valid within a session only. Immutable.
  *
  * <pre>
- * descriptor:  tuple:KIND:LENGTH:DESCRIPTOR…     KIND is d for a double[], o for an Object[], p for a Pair
+ * descriptor:  tuple:KIND:LENGTH:DESCRIPTOR…     KIND is d for a double[], o for an Object[], p for a Pair,
+ *                                                l for a list of List.of
  * </pre>
  */
 public final class TupleCodec implements Codec<Object> {
     static final String PREFIX = "tuple:";
 
-    private static final String KINDS = "dop";
-    private static final List<Class<?>> TYPES = List.of(double[].class, Object[].class, Pair.class);
+    /** The most elements that {@code List.of} takes as separate parameters. */
+    static final int MAX_LIST_SIZE = 10;
+
+    private static final String KINDS = "dopl";
+    private static final List<Class<?>> TYPES = List.of(double[].class, Object[].class, Pair.class, List.class);
 
     private final Class<?> type;
     private final List<Codec<Object>> parts;
@@ -69,15 +74,28 @@ public final class TupleCodec implements Codec<Object> {
     private static Object part(Object tuple, int place) {
         if (tuple instanceof Pair<?, ?> pair) {
             return place == 0 ? pair.key() : pair.value();
+        } else if (tuple instanceof List<?> list) {
+            return list.get(place);
         }
         return tuple instanceof double[] numbers ? (Object) numbers[place] : ((Object[]) tuple)[place];
     }
 
+    /** Returns whether a value is a list of {@code List.of} with this many elements. */
+    public static boolean isListOf(@Nullable Object value, int size) {
+        return value instanceof List<?> list
+                && list.size() == size
+                && CollectionKind.of(list) == CollectionKind.IMMUTABLE;
+    }
+
+    private boolean hasShape(Object value) {
+        return type == List.class
+                ? isListOf(value, parts.size())
+                : value.getClass() == type && (type == Pair.class || Array.getLength(value) == parts.size());
+    }
+
     @Override
     public boolean accepts(@Nullable Object value) {
-        if (value == null
-                || value.getClass() != type
-                || (type != Pair.class && Array.getLength(value) != parts.size())) {
+        if (value == null || !hasShape(value)) {
             return false;
         }
         for (int i = 0; i < parts.size(); i++) {
@@ -108,7 +126,7 @@ public final class TupleCodec implements Codec<Object> {
         for (int i = 0; i < values.length; i++) {
             values[i] = parts.get(i).read(in);
         }
-        return type == Pair.class ? new Pair<>(values[0], values[1]) : values;
+        return type == Pair.class ? new Pair<>(values[0], values[1]) : type == List.class ? List.of(values) : values;
     }
 
     @Override

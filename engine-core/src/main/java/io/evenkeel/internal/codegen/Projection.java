@@ -120,6 +120,13 @@ final class Projection {
                 parts.add(layout(part, shape.components().get(parts.size())));
             }
             return new Struct(shape, parts);
+        } else if (value instanceof Value.ListOf list && declared.isAssignableFrom(List.class)) {
+            computes = true;
+            return new RowForm.Elements(
+                    List.class,
+                    list.elements().stream()
+                            .<RowForm>map(element -> new Column(COMPUTED, Primitives.unbox(element.type())))
+                            .toList());
         }
         RowForm present = value instanceof Value.Choice choice ? layoutOrNull(choice, declared) : null;
         if (value == Value.Special.NULL

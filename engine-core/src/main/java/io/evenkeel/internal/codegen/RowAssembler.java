@@ -58,6 +58,17 @@ public abstract class RowAssembler {
         return overflow != null ? overflow : type.make(first, second);
     }
 
+    /** Returns the list of some elements. One of them is null only if the list is pruned, and then so is the result. */
+    @SuppressWarnings("NullAway") // the loop checks the elements
+    public static @Nullable List<Object> list(@Nullable Object[] elements) {
+        for (Object element : elements) {
+            if (element == null) {
+                return null;
+            }
+        }
+        return List.of(elements);
+    }
+
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
     public static RowAssembler of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
         RecordCode generated = new RecordCode(RowAssembler.class, form.shapes());
@@ -204,6 +215,15 @@ public abstract class RowAssembler {
                         array.parts(),
                         wanted,
                         (part, form) -> in(part).load(form, Object.class));
+                return;
+            } else if (array.type() == List.class) {
+                load(new Elements(Object[].class, array.parts()));
+                code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(RowAssembler.class),
+                        "list",
+                        "([Ljava/lang/Object;)Ljava/util/List;",
+                        false);
                 return;
             }
             Class<?> element = array.type().getComponentType();

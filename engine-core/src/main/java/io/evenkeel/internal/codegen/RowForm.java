@@ -316,14 +316,14 @@ public sealed interface RowForm extends InputShape {
     }
 
     /**
-     * An array of a fixed length, of doubles or of objects, or the values of a {@code Row}.
+     * An array of a fixed length, of doubles or of objects, a list of {@code List.of}, or the values of a {@code Row}.
      *
-     * @param schema that of the row; null for an array
+     * @param schema that of the row; otherwise null
      */
     record Elements(
             Class<?> type, List<RowForm> parts, @Nullable Schema schema) implements RowForm {
 
-        /** Returns the form of an array. */
+        /** Returns the form of an array or a list. */
         public Elements(Class<?> type, List<RowForm> parts) {
             this(type, parts, null);
         }

@@ -10,6 +10,7 @@ import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.vector.VectorWriter;
 import io.evenkeel.record.Row;
 import java.lang.invoke.MethodType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -35,6 +36,11 @@ public abstract class RowShredder {
     /** Returns whether a value is not null and has exactly this class. */
     public static boolean is(@Nullable Object value, Class<?> type) {
         return value != null && value.getClass() == type;
+    }
+
+    /** Returns a value of a {@code Row} or a list. */
+    public static @Nullable Object element(Object values, int index) {
+        return values instanceof Row row ? row.get(index) : ((List<?>) values).get(index);
     }
 
     /** Writes a value of a logical type to the columns with the given numbers; a negative one does not exist. */
@@ -70,7 +76,7 @@ public abstract class RowShredder {
         code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
     }
 
-    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. The columns of a {@code Row} have no shape. */
+    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. The values of a {@code Row} or list have no shape. */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
         /** The component that stands for the content of an {@code Optional}. */
@@ -91,10 +97,13 @@ public abstract class RowShredder {
                         false);
             } else if (shape == null) {
                 record.load(generated, code);
-                code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(Row.class));
                 code.visitIntInsn(Opcodes.SIPUSH, component);
                 code.visitMethodInsn(
-                        Opcodes.INVOKEVIRTUAL, Type.getInternalName(Row.class), "get", "(I)Ljava/lang/Object;", false);
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(RowShredder.class),
+                        "element",
+                        "(Ljava/lang/Object;I)Ljava/lang/Object;",
+                        false);
             } else {
                 generated.loadComponent(code, shape, component, () -> record.load(generated, code));
             }
@@ -195,7 +204,7 @@ public abstract class RowShredder {
                                 .store(
                                         new Part(part, record.shape(), i),
                                         record.parts().get(i)));
-            } else if (form instanceof RowForm.Elements row && row.schema() != null) {
+            } else if (form instanceof RowForm.Elements row && !row.type().isArray()) {
                 generated.repeat(
                         code,
                         void.class,

@@ -174,6 +174,8 @@ final class ExpressionBuilder {
         Value formatted = formats.call(method, arguments);
         if (formatted != null) {
             return formatted;
+        } else if (JdkCalls.createsTuple(method, arguments)) {
+            return arguments.stream().allMatch(this::isOperand) ? new Value.ListOf(List.copyOf(arguments)) : null;
         } else if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
             return lookups.call(method, arguments);
         } else if (owner == Map.class && !arguments.isEmpty() && path.findings.mapValueType(arguments.get(0)) != null) {
@@ -198,7 +200,7 @@ final class ExpressionBuilder {
             return method.trySetAccessible() ? invocation(method, arguments) : null;
         } else if ((owner == String.class || owner == Objects.class)
                 && method.getName().equals("equals")
-                && arguments.stream().allMatch(value -> value.type() == String.class)) {
+                && arguments.stream().allMatch(value -> value == Value.Special.NULL || value.type() == String.class)) {
             return equalStrings(arguments);
         } else if (owner == Objects.class
                 && arguments.size() == 2

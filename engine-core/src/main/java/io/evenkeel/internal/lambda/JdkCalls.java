@@ -150,7 +150,17 @@ final class JdkCalls {
 
     static boolean isImmutableCollection(Value value) {
         return value.equals(IMMUTABLE_COLLECTION)
+                || value instanceof Value.ListOf
                 || (value instanceof Captured && ConstantClasses.isHolder(value.type()));
+    }
+
+    /** Returns whether a call is {@code List.of} with two or more separate values, each of one immutable class. */
+    static boolean createsTuple(Method method, List<Value> arguments) {
+        return method.getDeclaringClass() == List.class
+                && method.getName().equals("of")
+                && arguments.size() > 1
+                && arguments.stream().allMatch(value -> value.type().isEnum() || ConstantClasses.isValue(value.type()))
+                && areInert(arguments);
     }
 
     static boolean isRecordArray(Value value) {

@@ -76,6 +76,11 @@ final class StreamCalls {
     }
 
     private @Nullable Value ofFactory(Method method, List<Value> arguments) {
+        if (JdkCalls.createsTuple(method, arguments)) {
+            return new Value.ListOf(arguments.stream()
+                    .<Value>map(value -> new Computed(value.type()))
+                    .toList());
+        }
         boolean takesArray = method.getParameterCount() > 0 && method.getParameterTypes()[0].isArray();
         boolean areOwn = !takesArray || JdkCalls.isLocalContainer(arguments.get(0));
         return switch (ExpressionBuilder.nameOf(method)) {

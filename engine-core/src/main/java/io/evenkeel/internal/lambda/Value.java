@@ -213,6 +213,22 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
     }
 
+    /**
+     * The result of {@code List.of} for single values, which already count as read. Except in a {@link Trace}, only their
+     * types are known.
+     */
+    record ListOf(List<Value> elements) implements Value {
+        @Override
+        public Class<?> type() {
+            return List.class;
+        }
+
+        @Override
+        public int weight() {
+            return 1 + elements.stream().mapToInt(Value::weight).sum();
+        }
+    }
+
     /** One of several references, depending on a branch. */
     record Choice(Set<Value> alternatives) implements Value {
 

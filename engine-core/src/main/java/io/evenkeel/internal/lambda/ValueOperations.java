@@ -152,7 +152,9 @@ final class ValueOperations {
         if (one.equals(other)) {
             return one;
         }
-        if (one instanceof Value.OptionalOf left && other instanceof Value.OptionalOf right) {
+        if (one instanceof Value.ListOf || other instanceof Value.ListOf) {
+            return merge(anyList(one), anyList(other));
+        } else if (one instanceof Value.OptionalOf left && other instanceof Value.OptionalOf right) {
             return bounded(new Value.OptionalOf(withoutNull(merge(left.value(), right.value()))));
         }
         Class<?> kind = Primitives.onStack(one.type());
@@ -173,6 +175,10 @@ final class ValueOperations {
         boolean isTooLarge = merged.weight() > MAX_WEIGHT
                 || (merged instanceof Choice choice && choice.alternatives().size() > MAX_ALTERNATIVES);
         return isTooLarge ? compute(Object.class, merged) : merged;
+    }
+
+    private static Value anyList(Value value) {
+        return value instanceof Value.ListOf ? JdkCalls.IMMUTABLE_COLLECTION : value;
     }
 
     /**

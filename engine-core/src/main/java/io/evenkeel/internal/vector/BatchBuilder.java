@@ -106,7 +106,7 @@ public final class BatchBuilder {
      */
     public void widen(@Nullable Object row) {
         Codec<Object> current = writer == null ? null : batch.codec();
-        Codec<Object> wider = codecs.widened(current, row);
+        Codec<Object> wider = checksEquality ? codecs.widenedKey(current, row) : codecs.widened(current, row);
         if (wider == current) {
             return;
         }

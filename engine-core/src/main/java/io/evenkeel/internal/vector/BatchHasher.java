@@ -68,19 +68,19 @@ public final class BatchHasher {
     private void ofRecords(Batch rows, long[] into) {
         BatchHasher inner = ofParts == null ? new BatchHasher() : ofParts;
         ofParts = inner;
-        boolean isRow = rows.rowType().schema().isPresent(); // hashed as the list of its values
+        boolean isList = rows.rowType().isList();
         Arrays.fill(
                 into,
                 0,
                 rows.size(),
-                isRow
+                isList
                         ? rows.rowType().parts().size()
                         : StructuralHash.ofRecord(rows.rowType().type()));
         for (int i = 0; i < rows.rowType().parts().size(); i++) {
             Batch part = rows.part(i);
             step(part.rowType().codec() == null ? inner.ofPrimitives(part) : inner.of(part), rows.size(), into);
         }
-        finish(rows.size(), isRow, into);
+        finish(rows.size(), isList, into);
     }
 
     /** Returns words that are equal for equal primitive components. */

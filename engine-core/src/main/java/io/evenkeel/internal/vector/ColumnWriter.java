@@ -3,10 +3,12 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +33,9 @@ public abstract class ColumnWriter {
             case PARTS ->
                 type.type().isArray()
                         ? new ViaCodec(target)
-                        : type.schema().isPresent() ? new OfRows(target) : new OfRecords(target);
+                        : type.schema().isPresent()
+                                ? new OfRows(target)
+                                : type.isList() ? new OfLists(target) : new OfRecords(target);
         };
     }
 
@@ -304,6 +308,24 @@ public abstract class ColumnWriter {
             long bytes = 0;
             for (int i = 0; i < parts.length; i++) {
                 bytes += parts[i].write(row.get(i), position);
+            }
+            return bytes;
+        }
+    }
+
+    private static final class OfLists extends OfParts {
+        OfLists(Batch target) {
+            super(target);
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (!(value instanceof List<?> list) || !TupleCodec.isListOf(list, parts.length)) {
+                return REJECTED;
+            }
+            long bytes = 0;
+            for (int i = 0; i < parts.length; i++) {
+                bytes += parts[i].write(list.get(i), position);
             }
             return bytes;
         }

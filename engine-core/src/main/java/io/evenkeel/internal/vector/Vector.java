@@ -320,6 +320,18 @@ public final class Vector {
         settle(count);
     }
 
+    /** Sets the words to 0 in the first rows whose null flag is 0. */
+    public void clearAbsent(Vector isPresent, int count) {
+        if (!isConstant() || get(0) != 0) {
+            words(count);
+            long[] own = open(count);
+            long[] flags = isPresent.words(count);
+            for (int row = 0; row < count; row++) {
+                own[row] &= -flags[row] >> (Long.SIZE - 1);
+            }
+        }
+    }
+
     /** Adds the first {@code count} rows of another vector after the first {@code size} of this one. */
     void append(int size, Vector more, int count) {
         Dictionary added = more.dictionary();

@@ -55,11 +55,13 @@ final class BatchProjection {
             parts.add(new BatchProjection(records, orNull.form(), isNullable() ? into.part(0) : into));
         } else if (isNullable()
                 && (rowColumns != null
+                        || isSameList(rowType.withoutNull())
                         || form instanceof Struct
                         || form instanceof RowForm.Logical
                         || isNumber(form))) {
             parts.add(new BatchProjection(records, form, into.part(0)));
         } else if (rowColumns != null
+                || isSameList(rowType)
                 || (form instanceof Struct
                         && rowType.kind() == RowType.Kind.PARTS
                         && rowType.type() == form.valueType())) {
@@ -72,6 +74,13 @@ final class BatchProjection {
     private static boolean hasSchema(RowType type, RowForm.Elements row) {
         return type.kind() == RowType.Kind.PARTS
                 && type.schema().filter(schema -> schema.equals(row.schema())).isPresent();
+    }
+
+    private boolean isSameList(RowType type) {
+        return form instanceof RowForm.Elements list
+                && list.type() == List.class
+                && type.type() == List.class
+                && type.parts().size() == list.parts().size();
     }
 
     private boolean isNullable() {
@@ -94,18 +103,25 @@ final class BatchProjection {
         } else if (form instanceof Unread) {
             into.blank();
             return isPrimitive || isNullable() || encode(columns, positions, 1);
-        } else if (form instanceof RowForm.Logical logical && takeWords(logical, columns, positions, count)) {
-            return true;
-        } else if (form instanceof Column column) {
-            Vector source = columns[column.number()];
-            if (isNumber(form) && (isPrimitive || into.rowType().type() == column.type())) {
-                into.column(0).pick(source, positions, 0, count);
-                return true;
-            } else if (!isNumber(form) && takeIds(source, positions, count)) {
-                return true;
-            }
         }
-        return encode(columns, positions, count);
+        return takeWords(columns, positions, count)
+                || (form instanceof Column column
+                        && !isNumber(form)
+                        && takeIds(columns[column.number()], positions, count))
+                || encode(columns, positions, count);
+    }
+
+    /** Gathers a number or a value of a logical type. Returns false for another form, or if the batch has another type. */
+    private boolean takeWords(Vector[] columns, int[] positions, int count) {
+        if (form instanceof RowForm.Logical logical) {
+            return takeWords(logical, columns, positions, count);
+        } else if (form instanceof Column column
+                && isNumber(form)
+                && (into.rowType().codec() == null || into.rowType().type() == column.type())) {
+            into.column(0).pick(columns[column.number()], positions, 0, count);
+            return true;
+        }
+        return false;
     }
 
     /** Gathers the columns of a logical type. Returns false if the batch has another type. */
@@ -135,10 +151,20 @@ final class BatchProjection {
         return true;
     }
 
-    /** Projects the rows that are not null, and then spreads them to their positions. */
+    /** Words are gathered for all rows. Any other value is projected where it is not null, and then spread to its position. */
     private boolean takePresent(Vector isPresent, Vector[] columns, int[] positions, int count) {
         if (isPresent.isAlwaysSet()) {
             return takeParts(columns, positions, count);
+        }
+        if (isNullable() && parts.get(0).takeWords(columns, positions, count)) {
+            Vector flags = into.column(0);
+            flags.pick(isPresent, positions, 0, count);
+            flags.markPresent(flags, count);
+            for (int column = 1; column < into.columns(); column++) {
+                into.column(column).clearAbsent(flags, count);
+            }
+            into.settle();
+            return true;
         }
         int[] present = new int[count];
         int[] among = new int[count];

@@ -83,6 +83,12 @@ final class ResultProgram {
             for (int i = 0; i < struct.parts().size(); i++) {
                 assign(struct.parts().get(i), target.parts().get(i));
             }
+        } else if (value instanceof Value.ListOf list) {
+            NotVectorizableException.unless(target.valueType() == List.class
+                    && target.parts().size() == list.elements().size());
+            for (int i = 0; i < list.elements().size(); i++) {
+                assign(list.elements().get(i), target.parts().get(i));
+            }
         } else if (target instanceof RowForm.Elements row && row.schema() != null) {
             assignColumns(value, row, row.schema());
         } else {
