@@ -209,7 +209,7 @@ sealed class GroupedReduction extends GroupedAccumulator<Object, Object> permits
         }
         ReducedRows copy = reduction.newRows(type, form);
         if (copy != null) {
-            copy.resize(capacity);
+            copy.resize(capacity, SpareArrays.NONE);
         }
         while (current != null && copy != null && copy.size() < current.size()) {
             copy = append(copy, current.get(copy.size(), current.size() - copy.size()));
@@ -300,7 +300,14 @@ sealed class GroupedReduction extends GroupedAccumulator<Object, Object> permits
         if (words == null) {
             objects.resize(groups, arrays);
         } else {
-            words.resize(groups);
+            words.resize(groups, arrays);
+        }
+    }
+
+    @Override
+    void release(SpareArrays arrays) {
+        if (words != null) {
+            words.resize(0, arrays);
         }
     }
 

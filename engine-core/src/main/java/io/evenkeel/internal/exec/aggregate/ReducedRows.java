@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.WordCombiner;
 import io.evenkeel.internal.exec.project.WordRows;
+import io.evenkeel.internal.memory.SpareArrays;
 import io.evenkeel.internal.vector.Batch;
-import java.util.Arrays;
 import java.util.List;
 
 /** The states of a {@link WordCombiner} in one layout. Confined to the task's thread. */
@@ -147,9 +147,9 @@ final class ReducedRows {
                 && stringBytes() > Math.max(BUFFER_BYTES, size * groupBytes());
     }
 
-    /** Grows to this many groups. */
-    void resize(int groups) {
-        states = Arrays.copyOf(states, Math.multiplyExact(groups, width));
+    /** Grows to this many groups, or leaves its array to the pool for 0. */
+    void resize(int groups, SpareArrays arrays) {
+        states = arrays.resize(states, Math.multiplyExact(groups, width));
     }
 
     long groupBytes() {
