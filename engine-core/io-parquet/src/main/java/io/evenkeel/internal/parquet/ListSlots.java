@@ -70,11 +70,50 @@ final class ListSlots {
                 }
                 firstLevels[index] = readRow(true);
                 ends[index] = count;
+                index = readAdjacent(rows, index);
             } catch (IOException | RuntimeException e) {
                 rows.fail(index, e);
             }
         }
         return new RowSpan(firstSlot, elements, rows.size() == 0 ? 0 : ends[rows.size() - 1], at);
+    }
+
+    /**
+     * Consumes the further rows that follow one without a gap and end within the decoded slots, in a loop without branches.
+     * Returns the index of the last row that was read.
+     */
+    private int readAdjacent(RowSpan rows, int first) {
+        int last = rows.size() - 1;
+        if (count == 0 || rows.row(last) - rows.row(first) != last - first) {
+            return first;
+        }
+        int limit = end - 1;
+        while (limit > next && repetitions[limit] >= depth) {
+            limit--;
+        }
+        elements = count + end < elements.length ? elements : Arrays.copyOf(elements, 2 * (count + end));
+        int index = first;
+        int found = count;
+        int distance = Math.toIntExact(slot - firstSlot + end) - end;
+        int at = next;
+        for (; at < limit; at++) {
+            int starts = (repetitions[at] - depth) >>> (Integer.SIZE - 1);
+            if (index + starts > last) {
+                break;
+            }
+            index += starts;
+            int isSlot = (repetitions[at] - depth - 1) >>> (Integer.SIZE - 1);
+            elements[found] = distance;
+            found += isSlot & ((elementLevel - 1 - levels[at]) >>> (Integer.SIZE - 1));
+            distance += isSlot;
+            firstLevels[index] += (levels[at] - firstLevels[index]) & -starts;
+            ends[index] = found;
+        }
+        row += index - first;
+        slot = firstSlot + distance;
+        count = found;
+        next = at;
+        return index;
     }
 
     /** Consumes the slots of a row, and returns the level of the first. */
