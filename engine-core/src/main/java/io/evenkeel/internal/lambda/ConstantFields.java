@@ -80,10 +80,9 @@ final class ConstantFields {
                                 && JdkCalls.returnsImmutableCollection(call.owner, call.name));
     }
 
-    /** Returns whether the field is a private lookup table: a new array of values, of which all code only loads elements. */
+    /** Returns whether the field is a lookup table: a new array of values, of which all code only loads elements. */
     static boolean isReadOnlyArray(Field field) {
         return field.getType().isArray()
-                && Modifier.isPrivate(field.getModifiers())
                 && JdkCalls.isImmutable(field.getType().getComponentType())
                 && READ_ONLY
                         .get(field.getDeclaringClass())
@@ -91,14 +90,25 @@ final class ConstantFields {
                                 field, key -> isAssignedAfter(key, ConstantFields::leavesNewArray) && isOnlyRead(key));
     }
 
-    /** Returns whether the field is a private new hash table or list, which only its static initialiser fills. */
+    /**
+     * Returns whether the field is a new hash table, list or collection of enums that nothing changes after its static
+     * initialiser: all code only reads it, or the field has an unmodifiable view of it.
+     */
     static boolean isReadOnlyTable(Field field) {
-        return !field.getType().isArray()
-                && Modifier.isPrivate(field.getModifiers())
+        return (Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType()))
                 && READ_ONLY
                         .get(field.getDeclaringClass())
                         .computeIfAbsent(
-                                field, key -> isAssignedAfter(key, ConstantFields::leavesNewTable) && isOnlyRead(key));
+                                field,
+                                key -> isAssignedAfter(key, ConstantFields::leavesViewOfNewTable)
+                                        || (isAssignedAfter(key, ConstantFields::leavesNewTable) && isOnlyRead(key)));
+    }
+
+    private static boolean leavesViewOfNewTable(AbstractInsnNode last) {
+        return last instanceof MethodInsnNode call
+                && call.owner.equals("java/util/Collections")
+                && call.name.startsWith("unmodifiable")
+                && leavesNewTable(call.getPrevious());
     }
 
     private static boolean leavesNewTable(AbstractInsnNode last) {
@@ -106,11 +116,14 @@ final class ConstantFields {
             return false;
         }
         return switch (call.owner) {
-            case "java/util/HashMap", "java/util/HashSet", "java/util/LinkedHashSet", "java/util/ArrayList" ->
-                call.name.equals("<init>");
+            case "java/util/HashMap",
+                    "java/util/HashSet",
+                    "java/util/LinkedHashSet",
+                    "java/util/ArrayList",
+                    "java/util/EnumMap" -> call.name.equals("<init>");
+            case "java/util/EnumSet" -> call.getOpcode() == Opcodes.INVOKESTATIC;
             case "java/util/Arrays" -> call.name.equals("asList") && leavesNewArray(call.getPrevious());
-            case "java/util/Collections" -> call.name.startsWith("unmodifiable") && leavesNewTable(call.getPrevious());
-            default -> false;
+            default -> leavesViewOfNewTable(call);
         };
     }
 
@@ -145,22 +158,32 @@ final class ConstantFields {
                 && access.owner.equals(Type.getInternalName(field.getDeclaringClass()));
     }
 
-    /** Only the members of its nest can name a private field. */
+    /** A subclass reads an inherited field under its own name, so the owner does not count. */
+    private static boolean mayLoad(AbstractInsnNode next, Field field) {
+        return next instanceof FieldInsnNode access
+                && access.getOpcode() == Opcodes.GETSTATIC
+                && access.name.equals(field.getName())
+                && (!Modifier.isPrivate(field.getModifiers()) || accesses(next, Opcodes.GETSTATIC, field));
+    }
+
+    /** Only the members of its nest can name a private field, and only those of its package a package-private one. */
     private static boolean isOnlyRead(Field field) {
+        int modifiers = field.getModifiers();
+        if (Modifier.isPublic(modifiers)
+                || Modifier.isProtected(modifiers)
+                || !(Modifier.isPrivate(modifiers) || PackageClasses.isNamedOnlyInNest(field))) {
+            return false;
+        }
         for (Class<?> member : field.getDeclaringClass().getNestMembers()) {
             Collection<MethodNode> methods = ClassFiles.allCode(member);
             if (methods.isEmpty() && !member.isInterface()) {
                 return false; // every class has a constructor, so its class file was not found
             }
             for (MethodNode method : methods) {
-                if (Arrays.stream(method.instructions.toArray())
-                        .anyMatch(next -> accesses(next, Opcodes.GETSTATIC, field))) {
+                if (Arrays.stream(method.instructions.toArray()).anyMatch(next -> mayLoad(next, field))) {
                     boolean mayFill = member == field.getDeclaringClass() && method.name.equals("<clinit>");
                     if (!ObjectUses.onlyCalls(
-                            member,
-                            method,
-                            next -> accesses(next, Opcodes.GETSTATIC, field),
-                            mayFill ? FILLING : JdkCalls.LOOKUPS)) {
+                            member, method, next -> mayLoad(next, field), mayFill ? FILLING : JdkCalls.LOOKUPS)) {
                         return false;
                     }
                 }

@@ -10,6 +10,8 @@ import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAdjuster;
 import java.time.temporal.TemporalAdjusters;
 import java.time.temporal.WeekFields;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,9 @@ class ConstantsTest {
     private static final Map<String, Integer> VIEWED = new HashMap<>();
     private static final Set<String> RETURNED = new HashSet<>();
     static final Set<String> VISIBLE = new HashSet<>();
+    private static final Set<Level> LEVELS = EnumSet.of(Level.LOW);
+    public static final Set<Level> VIEW = Collections.unmodifiableSet(EnumSet.of(Level.HIGH));
+    static final Set<String> VIEW_OF_VISIBLE = Collections.unmodifiableSet(VISIBLE);
 
     @SuppressWarnings("UnnecessaryLambda") // the field is what is analysed
     private static final TemporalAdjuster OWN = day -> CHANGED.add("x") ? day : LocalDate.MIN;
@@ -60,6 +65,7 @@ class ConstantsTest {
                                 .add(URLDecoder.decode(text, StandardCharsets.UTF_8))
                                 .toString(),
                         text -> COPIED.contains(text) || READ.contains(text),
+                        text -> LEVELS.contains(Level.valueOf(text)) || VIEW.contains(Level.valueOf(text)),
                         text -> FILLED.getOrDefault(text, 0)))
                 .allMatch(LambdaAnalyzer::isPure);
     }
@@ -76,6 +82,7 @@ class ConstantsTest {
                         text -> VIEWED.values().remove(1),
                         text -> VIEWED.containsKey(text),
                         text -> RETURNED.contains(text) ? RETURNED : text,
+                        text -> VIEW_OF_VISIBLE.contains(text),
                         text -> VISIBLE.contains(text)))
                 .noneMatch(LambdaAnalyzer::isPure);
     }
