@@ -211,7 +211,9 @@ final class ExpressionBuilder {
                 && arguments.get(1) instanceof Captured) {
             return arguments.get(path.findings.isNullable(arguments.get(0)) ? 1 : 0);
         }
-        if (!ClassFiles.isJdk(owner)
+        if (JdkCalls.returnsStandardConstant(method) && JdkCalls.isPure(method, arguments)) {
+            return expression(nameOf(method), method, arguments, JdkCalls.STANDARD_CONSTANT.type());
+        } else if (!ClassFiles.isJdk(owner)
                 || isBoxing(method)
                 || method.getReturnType() == void.class
                 || !JdkCalls.isImmutable(method.getReturnType())

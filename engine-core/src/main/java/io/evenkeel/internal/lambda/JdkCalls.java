@@ -215,7 +215,7 @@ final class JdkCalls {
             if (result == Object[].class) {
                 findings.stores(Computed.UNKNOWN); // the elements of a list
             }
-            if (result == TemporalAdjuster.class || (result == TemporalField.class && owner == WeekFields.class)) {
+            if (returnsStandardConstant(method)) {
                 return STANDARD_CONSTANT;
             }
             findings.adopts(result);
@@ -225,6 +225,13 @@ final class JdkCalls {
         return Modifier.isStatic(method.getModifiers())
                 ? unknown(method, arguments)
                 : onUnknownReceiver(method, arguments);
+    }
+
+    /** Returns whether the result of a pure method is one of the JDK's own adjusters or temporal fields. */
+    static boolean returnsStandardConstant(Method method) {
+        Class<?> result = method.getReturnType();
+        return result == TemporalAdjuster.class
+                || (result == TemporalField.class && method.getDeclaringClass() == WeekFields.class);
     }
 
     /** Interprets {@code values} and {@code valueOf}, which the compiler generates for an enum; returns null for any other method. */
