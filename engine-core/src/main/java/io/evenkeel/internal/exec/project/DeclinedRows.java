@@ -32,6 +32,11 @@ final class DeclinedRows {
         additions++;
     }
 
+    /** Returns whether so many more rows may be declined. */
+    boolean allows(int rows) {
+        return rows <= allowance;
+    }
+
     boolean contains(int position) {
         return positions.get(position);
     }

@@ -32,6 +32,9 @@ final class FunctionResources {
     /** The positions of a full batch; must not be modified. */
     final int[] allRows;
 
+    /** Whether the function runs within another one, to which it passes its declined rows. */
+    final boolean isNested;
+
     private BitSet distinct = new BitSet();
 
     /** The memory so far, which includes that of nested functions. */
@@ -40,6 +43,7 @@ final class FunctionResources {
     private final long[] cacheBytes;
 
     FunctionResources() {
+        this.isNested = false;
         this.allRows = new int[Batch.MAX_ROWS];
         this.words = new long[1];
         this.cacheBytes = new long[1];
@@ -48,6 +52,7 @@ final class FunctionResources {
 
     /** Creates the resources of a function within another one, such as the step of a fold. */
     FunctionResources(FunctionResources outer) {
+        this.isNested = true;
         this.allRows = outer.allRows;
         this.words = outer.words;
         this.cacheBytes = outer.cacheBytes;

@@ -28,6 +28,11 @@ final class VectorizedFunction implements ColumnFunction {
     /** Bounds the time of the analysis. */
     private static final int MAX_PATHS = 48;
 
+    /** From so many paths on, the remaining ones are saved for at least one in {@link #ROWS_PER_RARE_PATH} rows. */
+    private static final int FREE_PATHS = 16;
+
+    private static final int ROWS_PER_RARE_PATH = 64;
+
     static final int MAX_COLUMNS = 64;
 
     private final RowForm form;
@@ -39,6 +44,10 @@ final class VectorizedFunction implements ColumnFunction {
     private final MergedResults results;
     private @Nullable Node root;
     private int paths;
+
+    /** The number of rows in the current batch. */
+    private int batchRows;
+
     private @Nullable ColumnFunction fallback;
 
     /**
@@ -111,6 +120,7 @@ final class VectorizedFunction implements ColumnFunction {
     public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count) {
         try {
             results.clear();
+            batchRows = count;
             if (fallback != null) {
                 resources.declined.allow(count);
             }
@@ -136,6 +146,20 @@ final class VectorizedFunction implements ColumnFunction {
     private Trace trace(List<Boolean> answers) {
         NotVectorizableException.unless(++paths <= MAX_PATHS);
         return tracer.apply(answers);
+    }
+
+    /** Independent branches multiply the paths, of which most have few rows. Those are left to calls. */
+    private boolean isNotWorthAPath(int rows) {
+        return paths >= FREE_PATHS
+                && (paths == MAX_PATHS || rows * ROWS_PER_RARE_PATH < batchRows)
+                && !resources.isNested
+                && resources.declined.allows(rows);
+    }
+
+    private void decline(int[] positions, int count) {
+        for (int i = 0; i < count; i++) {
+            resources.declined.add(positions[i]);
+        }
     }
 
     /** A failure of the static initialiser is an error, as it would be in a call. */
@@ -196,9 +220,7 @@ final class VectorizedFunction implements ColumnFunction {
             }
             BranchProgram test = branch;
             if (isDeclined) {
-                for (int i = 0; i < count; i++) {
-                    resources.declined.add(positions[i]);
-                }
+                decline(positions, count);
             } else if (result != null) {
                 results.add(result.run(columns, positions, count), positions, count);
             } else if (test == null) {
@@ -209,15 +231,20 @@ final class VectorizedFunction implements ColumnFunction {
                 if (holding == 0 || holding == count) {
                     descend(holding > 0, columns, positions, count, version);
                 } else {
-                    descend(true, columns, test.positions(true), holding, version);
-                    descend(false, columns, test.positions(false), count - holding, version);
+                    boolean common = 2 * holding > count; // which gets its paths first
+                    int most = Math.max(holding, count - holding);
+                    descend(common, columns, test.positions(common), most, version);
+                    descend(!common, columns, test.positions(!common), count - most, version);
                 }
             }
         }
 
         /** Leaves out the rows that were declined since a version, whose answers are meaningless. */
         private void descend(boolean answer, Vector[] columns, int[] positions, int count, long version) {
-            if (resources.declined.version() == version) {
+            if (answer && ifTrue == null && isNotWorthAPath(count)) {
+                decline(positions, count);
+                return;
+            } else if (resources.declined.version() == version) {
                 next(answer).evaluate(columns, positions, count);
                 return;
             }
