@@ -276,6 +276,8 @@ final class Calls {
                 ? containers.construct(type, constructor, arguments, site)
                 : findings.path == null ? null : ComparisonCalls.construct(type, arguments);
         modelled = modelled != null || traversal == null ? modelled : traversal.construct(type, arguments);
+        EmptyLists lists = findings.path == null ? null : findings.path.emptyLists;
+        modelled = modelled != null || lists == null ? modelled : lists.construct(type, arguments);
         ExpressionBuilder expressions = findings.expressions();
         modelled = modelled != null || expressions == null ? modelled : expressions.construct(type, arguments);
         if (modelled != null) {

@@ -71,6 +71,10 @@ final class ExecutionPath {
     @Nullable
     ListTraversal traversal;
 
+    /** Null unless the trace is to find out whether the function returns an empty list. */
+    @Nullable
+    EmptyLists emptyLists;
+
     /** The tests so far and their answers. The first answers are prescribed, and later ones are false only in a trace. */
     private final List<Test> tests = new ArrayList<>();
 
@@ -134,10 +138,24 @@ final class ExecutionPath {
                 path.tests, result, Objects.requireNonNull(path.expressions).roots());
     }
 
+    /** Returns the trace that {@link LambdaAnalyzer#traceEmptyResult} describes. */
+    static Trace traceEmptyResult(InputShape rows, List<Boolean> answers, Function<Findings, Analysis> interpreter) {
+        ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, Purpose.TRACE);
+        path.emptyLists = new EmptyLists(path);
+        Analysis analysis = interpreter.apply(path.findings);
+        return analysis.isRemovable() && EmptyLists.isEmpty(analysis.result())
+                ? new Trace(
+                        path.tests,
+                        new Constant(0, int.class),
+                        Objects.requireNonNull(path.expressions).roots())
+                : new Trace(path.tests, new Constant(1, int.class), List.of());
+    }
+
     /** Returns the result of a call that the path understands; otherwise null. */
     @Nullable
     Value call(Method method, List<Value> arguments) {
-        Value known = comparisons.call(method, arguments);
+        Value known = emptyLists == null ? null : emptyLists.call(method, arguments);
+        known = known != null ? known : comparisons.call(method, arguments);
         if (known == null && expressions != null && ClassFiles.isJdk(method.getDeclaringClass())) {
             known = loops.call(method, arguments);
             known = known != null ? known : streams.call(method, arguments);

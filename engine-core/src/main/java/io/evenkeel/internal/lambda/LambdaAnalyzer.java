@@ -157,6 +157,21 @@ public final class LambdaAnalyzer {
                 () -> ExecutionPath.trace(rows, list, answers, onPath));
     }
 
+    /**
+     * Traces the function of a {@code flatMap}. The result is 0 if the function does nothing but return an empty list on
+     * this path, and otherwise 1.
+     */
+    public static Trace traceEmptyResult(SerializableFunction<?, ?> function, InputShape rows, List<Boolean> answers) {
+        Function<Findings, Analysis> onPath =
+                findings -> interpret(function, SerializableFunction.class, List.of(Input.ROW), () -> findings);
+        return cached(
+                TRACES,
+                () -> FunctionKey.of(function, MAX_CACHED_VALUES),
+                List.of(rows, EmptyLists.class, answers),
+                cause -> Trace.UNKNOWN,
+                () -> ExecutionPath.traceEmptyResult(rows, answers, onPath));
+    }
+
     /** Traces a function of two arguments, as a function of the pairs of these. */
     @SuppressWarnings("unchecked") // the function is only analysed
     public static Trace traceOnPairs(

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.EmptyResultFilter;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
@@ -110,7 +111,7 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
             Sink<I> expanding = row -> expand(row) && drain(sink);
-            ColumnSink calling = RowWiseSink.calling(expanding, function);
+            ColumnSink calling = new EmptyResultFilter(function, RowWiseSink.calling(expanding, function));
             return drain(sink)
                     && input.forEachRemaining(
                             sink instanceof ColumnSink next && !next.endsInSingleRows()
