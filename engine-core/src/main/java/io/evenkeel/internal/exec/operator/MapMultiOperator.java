@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.EmptyResultFilter;
 import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
@@ -129,10 +130,11 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                 return pushColumns(each, columns, RowWiseSink.of(sink));
             }
             last = pushing;
-            ColumnSink calling = RowWiseSink.calling(each, function);
+            Collecting<I, O> collecting = new Collecting<>(function);
+            ColumnSink calling = new EmptyResultFilter(collecting, RowWiseSink.calling(each, function));
             return input.forEachRemaining(
                     sink instanceof ColumnSink next && !next.endsInSingleRows()
-                            ? new UnnestSink(new Collecting<I, O>(function), calling, this, new RowPacer(), next)
+                            ? new UnnestSink(collecting, calling, this, new RowPacer(), next)
                             : calling);
         }
 

@@ -33,7 +33,7 @@ final class EmptyResultFilterTest {
                         random.nextInt(30) == 0 ? null : "n" + random.nextInt(50),
                         random.nextInt(100),
                         LocalDate.ofEpochDay(random.nextInt(200)),
-                        random.nextInt() & random.nextInt() & random.nextInt() & random.nextInt() & random.nextInt()))
+                        random.ints(5).reduce(-1, (one, other) -> one & other)))
                 .toList();
     }
 
