@@ -183,6 +183,28 @@ final class UnnestTest {
     }
 
     @Test
+    void theListMayFirstBeReduced() throws Exception {
+        check(Line.class, true, order -> {
+            int total = order.items().stream().mapToInt(Item::quantity).sum();
+            return order.items().stream()
+                    .map(item -> new Line(total == 0 ? -1 : 100 * item.quantity() / total, item.sku(), null))
+                    .toList();
+        });
+        check(Line.class, true, order -> {
+            BigDecimal total = BigDecimal.ZERO;
+            for (Item item : order.items()) {
+                total = item.price() == null ? total : total.add(item.price());
+            }
+            boolean hasFree = order.items().stream().anyMatch(item -> item.quantity() == 0);
+            List<Line> lines = new ArrayList<>();
+            for (int i = 0; i < order.items().size(); i++) {
+                lines.add(new Line(hasFree ? i : -i, order.items().get(i).sku(), total.setScale(2)));
+            }
+            return lines;
+        });
+    }
+
+    @Test
     void anObjectThatOutlivesAnIterationIsLeftToTheFunction() throws Exception {
         check(Line.class, false, order -> {
             List<Line> lines = new ArrayList<>();

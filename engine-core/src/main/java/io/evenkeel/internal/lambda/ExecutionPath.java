@@ -175,11 +175,14 @@ final class ExecutionPath {
 
     /**
      * Returns the class of the elements if a value is a scanned list that is not null, and can be folded; otherwise null. A
-     * traversal folds only the lists of its element, since it would go through one of the row again for each element.
+     * traversal folds the lists of its element. It goes through one of the row again for each element, which it
+     * {@linkplain ListTraversal#mayFold must allow}.
      */
     @Nullable
     Class<?> foldedElementType(Value list) {
-        Class<?> elements = tracksObjects() || ListTraversal.isInElement(list) ? findings.elementType(list) : null;
+        boolean mayFold =
+                tracksObjects() || ListTraversal.isInElement(list) || (traversal != null && traversal.mayFold(list));
+        Class<?> elements = mayFold ? findings.elementType(list) : null;
         return elements == null || findings.isNullable(list) ? null : elements;
     }
 

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ final class ListTraversal {
     /** An iteration may read this many parts of a string after its first. */
     private static final int MAX_SPAN = 64;
 
+    /** The methods of a list that may start a fold. */
+    private static final Set<String> FOLDING = Set.of("iterator", "stream", "get", "contains");
+
     private enum State {
         UNUSED,
         STREAMING,
@@ -69,6 +73,9 @@ final class ListTraversal {
     private final Traversed list;
     private State state = State.UNUSED;
     private boolean hasResults;
+
+    /** The number of passes over the list that were left to a {@link Fold}. */
+    private int folds;
 
     /**
      * The number of results that were added, and the index of the one that the path is about, or -1 if that is not
@@ -172,6 +179,15 @@ final class ListTraversal {
 
     boolean isOfNothing() {
         return list instanceof Traversed.Nothing;
+    }
+
+    /** Returns whether a value is the list, and may be folded because the function has not begun to go through it. */
+    boolean mayFold(Value value) {
+        return earlierFolds() > 0 && state == State.UNUSED && isList(value);
+    }
+
+    private int earlierFolds() {
+        return list instanceof Traversed.ListPart part ? part.earlierFolds() : 0;
     }
 
     boolean isInLoop() {
@@ -424,7 +440,10 @@ final class ListTraversal {
     }
 
     private @Nullable Value ofList(Calls calls, String name, Value receiver, Value argument) {
-        if (name.equals("iterator")) {
+        if (FOLDING.contains(name) && folds < earlierFolds()) {
+            folds++;
+            return null;
+        } else if (name.equals("iterator")) {
             state = State.BEFORE_LOOP;
             source = receiver;
             return ITERATOR;

@@ -5,8 +5,12 @@ package io.evenkeel.internal.lambda;
  * one element. The result is a pair of 1 and the function's result for that element, or of 0 if there is none. Immutable.
  */
 public sealed interface Traversed {
-    /** A list in the argument. Its element is paired with its position. */
-    record ListPart(InputShape list) implements Traversed {}
+    /**
+     * A list in the argument. Its element is paired with its position.
+     *
+     * @param earlierFolds how often the function reduces the list before it goes through it for its results
+     */
+    record ListPart(InputShape list, int earlierFolds) implements Traversed {}
 
     /** The array of {@link String#split}, which takes two traces. */
     enum Split implements Traversed {

@@ -7,10 +7,16 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The elements of a list that a scan has read into child vectors, or that a shuffle has encoded. Confined to the task's thread. */
 final class ListPairs extends ElementPairs {
+    private static final int MAX_EARLIER_FOLDS = 3;
+
+    /** Such a fold is repeated for each element, so the function is called for longer lists. */
+    private static final int MAX_FOLDED_LENGTH = 24;
+
     private final RowForm.Column listForm;
     private final int list;
     private final int[] children = new int[Batch.MAX_ROWS];
@@ -28,10 +34,23 @@ final class ListPairs extends ElementPairs {
     private RowForm form = new RowForm.Unread();
     private int positionColumn;
 
+    /** See {@link Traversed.ListPart}. */
+    private int earlierFolds;
+
     /** @param listForm the column of the lists */
     ListPairs(RowForm.Column listForm) {
         this.listForm = listForm;
         this.list = listForm.number();
+    }
+
+    /** The function may compute something of the whole list first, such as a total. */
+    @Override
+    public Optional<ElementPairs> alternative() {
+        if (listForm.elementType() == null || earlierFolds == MAX_EARLIER_FOLDS) {
+            return super.alternative();
+        }
+        earlierFolds++;
+        return Optional.of(this);
     }
 
     @Override
@@ -74,7 +93,9 @@ final class ListPairs extends ElementPairs {
             int length = lists.length(id);
             int first = length == 0 ? 0 : lists.start(id);
             int end = first + Math.max(1, length);
-            if (size + end - first > Batch.MAX_ROWS || lists.listSize(id) != length) {
+            if (size + end - first > Batch.MAX_ROWS
+                    || lists.listSize(id) != length
+                    || (earlierFolds > 0 && length > MAX_FOLDED_LENGTH)) {
                 return index;
             }
             for (int child = first; child < end; child++) {
@@ -87,7 +108,7 @@ final class ListPairs extends ElementPairs {
 
     @Override
     Traversed traversed() {
-        return new Traversed.ListPart(listForm);
+        return new Traversed.ListPart(listForm, earlierFolds);
     }
 
     @Override
