@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
@@ -131,6 +133,32 @@ final class ListKeysTest {
                 lists.withSkew(Skew.broadcast()).join(tuples))) {
             assertThat(joined.mapValues(Pair::left).collectAsMap()).isEqualTo(expected());
         }
+    }
+
+    record Tagged(int id, List<Object> tags) {}
+
+    @Test
+    void aListWhoseElementsArePrunedIsStillAList() {
+        Dataset<Tagged> tagged = sales().map(sale -> new Tagged(sale.id(), key(sale)));
+
+        assertThat(sales().map(ListKeysTest::key).filter(Objects::nonNull).count())
+                .isEqualTo(ROWS);
+        assertThat(sales().map(sale -> (Object) key(sale))
+                        .filter(key -> key instanceof List)
+                        .count())
+                .isEqualTo(ROWS);
+        assertThat(tagged.map(row -> Optional.of(row.tags()).isPresent()).countByValue())
+                .isEqualTo(Map.of(true, (long) ROWS));
+        assertThat(counts(ListKeysTest::key)
+                        .filter(pair -> pair.key() != null)
+                        .values()
+                        .reduce(Long::sum))
+                .contains((long) ROWS);
+        assertThat(tagged.keyBy(row -> 0)
+                        .reduceByKey((a, b) -> a.tags() == null || a.id() > b.id() ? a : b)
+                        .values()
+                        .collect())
+                .containsExactly(new Tagged(ROWS - 1, key(ALL.get(ROWS - 1))));
     }
 
     @Test

@@ -58,13 +58,14 @@ public abstract class RowAssembler {
         return overflow != null ? overflow : type.make(first, second);
     }
 
-    /** Returns the list of some elements. One of them is null only if the list is pruned, and then so is the result. */
-    @SuppressWarnings("NullAway") // the loop checks the elements
-    public static @Nullable List<Object> list(@Nullable Object[] elements) {
-        for (Object element : elements) {
-            if (element == null) {
-                return null;
-            }
+    /**
+     * Returns the list of some elements. Those that are pruned become empty strings: a function that reads none of them
+     * may still test the list for null or for its class.
+     */
+    @SuppressWarnings("NullAway") // the loop replaces the nulls
+    public static List<Object> list(@Nullable Object[] elements) {
+        for (int i = 0; i < elements.length; i++) {
+            elements[i] = elements[i] == null ? "" : elements[i];
         }
         return List.of(elements);
     }
