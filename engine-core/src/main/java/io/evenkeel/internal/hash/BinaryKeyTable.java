@@ -187,8 +187,18 @@ final class BinaryKeyTable extends GroupByHash {
             tuple[tuple.length - 1] = ((Number) key).longValue();
             return packed.find(tuple);
         }
-        Batch row = batchOf(key);
+        Batch row = batchOf(key instanceof List<?> list && type.withoutNull().isList() ? asListOf(list) : key);
         return row == null ? NONE : packed.find(tuple(row, false));
+    }
+
+    /** Returns an equal list of the class that the table holds, unless there is none. */
+    private static List<?> asListOf(List<?> list) {
+        for (Object element : list) {
+            if (element == null) {
+                return list;
+            }
+        }
+        return List.copyOf(list);
     }
 
     /** Returns the words of a batch of one row. An absent encoded value gets -1, which no key in the table has. */

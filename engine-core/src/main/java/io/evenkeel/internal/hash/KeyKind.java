@@ -30,13 +30,13 @@ public enum KeyKind {
         return kind;
     }
 
-    /** Works like {@link #of} for a table that is probed with keys of other types too. Rows of two schemas may be equal, and so may lists of two classes. */
+    /** Works like {@link #of} for a table that is probed with keys of other types too. Rows of two schemas may be equal. */
     public static KeyKind forAnyProbe(RowType type) {
-        return hasLists(type) ? OBJECT : of(type);
+        return hasRows(type) ? OBJECT : of(type);
     }
 
-    private static boolean hasLists(RowType type) {
-        return type.isList() || type.parts().stream().anyMatch(KeyKind::hasLists);
+    private static boolean hasRows(RowType type) {
+        return type.schema().isPresent() || type.parts().stream().anyMatch(KeyKind::hasRows);
     }
 
     @Override

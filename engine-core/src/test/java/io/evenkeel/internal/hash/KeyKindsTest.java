@@ -10,6 +10,7 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
@@ -223,6 +224,23 @@ final class KeyKindsTest {
                 assertThat(round != 3 || table.kind() == kind.kind()).isTrue();
             }
         });
+    }
+
+    @Test
+    void aTableOfListsInColumnsFindsListsOfOtherClasses() {
+        BatchBuilder keys = BatchBuilder.ofKeys(codecs);
+        keys.add(List.of("a", 0.0));
+        GroupByHash table = GroupByHash.forAnyProbe(keys.rowType());
+        table.add(List.of("a", 0.0));
+
+        assertThat(table.kind()).isEqualTo(KeyKind.NORMALISED);
+        assertThat(List.of(
+                        List.of("a", -0.0),
+                        Arrays.asList("a", 0.0),
+                        Stream.of("a", 0.0).toList()))
+                .allMatch(key -> table.view().find(key) == 0);
+        assertThat(List.of(List.of("a"), List.of("a", 0), Arrays.asList("a", null), Row.of(SCHEMA, "a", 0.0)))
+                .allMatch(key -> table.view().find(key) == GroupByHash.NONE);
     }
 
     @Test

@@ -56,7 +56,7 @@ public record BloomFilter(long[] words) {
 
             @Override
             public RowType keyType(@Nullable Object sample) {
-                return RowType.of(codecs.widened(codecs.forValue(sample), null));
+                return RowType.of(codecs.widened(codecs.widenedKey(null, sample), null));
             }
 
             @Override
