@@ -76,7 +76,10 @@ public abstract class RowShredder {
         code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
     }
 
-    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. The values of a {@code Row} or list have no shape. */
+    /**
+     * A component of a part of the row, or the row itself (local variable 1) if there is no record. The values of a
+     * {@code Row} or list have no shape.
+     */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
         /** The component that stands for the content of an {@code Optional}. */

@@ -178,7 +178,7 @@ final class ExpressionBuilder {
             return arguments.stream().allMatch(this::isOperand) ? new Value.ListOf(List.copyOf(arguments)) : null;
         } else if (arguments.size() > 1 && lookups.isTable(arguments.get(0))) {
             return lookups.call(method, arguments);
-        } else if (owner == Map.class && !arguments.isEmpty() && path.findings.mapValueType(arguments.get(0)) != null) {
+        } else if (owner == Map.class) {
             return ScannedMaps.trace(path, this, method, arguments);
         } else if ((owner == List.class || owner == Collection.class)
                 && arguments.size() == 1

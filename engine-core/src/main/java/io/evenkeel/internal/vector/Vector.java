@@ -320,14 +320,14 @@ public final class Vector {
         settle(count);
     }
 
-    /** Sets the words to 0 in the first rows whose null flag is 0. */
+    /** Sets the words to 0 in the first rows whose null flag is 0 rather than 1. */
     public void clearAbsent(Vector isPresent, int count) {
         if (!isConstant() || get(0) != 0) {
             words(count);
             long[] own = open(count);
             long[] flags = isPresent.words(count);
             for (int row = 0; row < count; row++) {
-                own[row] &= -flags[row] >> (Long.SIZE - 1);
+                own[row] &= -flags[row];
             }
         }
     }

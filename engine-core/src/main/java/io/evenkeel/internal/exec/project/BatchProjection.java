@@ -188,7 +188,10 @@ final class BatchProjection {
         return true;
     }
 
-    /** Gathers ids and shares their dictionary, or encodes lists and maps from their child vectors. Returns false if its encoding is not that of the type. */
+    /**
+     * Gathers ids and shares their dictionary, or encodes lists and maps from their child vectors. Returns false if its
+     * encoding is not that of the type.
+     */
     private boolean takeIds(Vector source, int[] positions, int count) {
         RowType value = into.rowType().withoutNull();
         if (source.dictionary().size() == 1 && isNullable()) {
