@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A writer uses the codec of its first value. If that rejects a later value (another class, or null), the writer
  * switches to a {@linkplain #widened wider} one, and at last to {@link #tagged}.
  *
+ * <p>The class is long because choosing, widening and rebuilding codecs share its caches.
+ *
  * <p>Thread-safe: codecs are cached in concurrent maps. A registry retains the application's classes as long as it is
  * reachable, so each application has its own.
  */

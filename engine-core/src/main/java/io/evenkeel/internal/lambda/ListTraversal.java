@@ -33,6 +33,8 @@ import org.objectweb.asm.tree.analysis.Frame;
  * <p>The path is that of one element, or of an empty list. It stands for any element, because an iteration must leave
  * all variables as they were, and nothing can be computed from the fields of local objects or from the results so far.
  * Only {@link LoopCounters} are exempt, and builders, matchers and arrays within the iteration that creates them.
+ *
+ * <p>The class is long because loops, streams and callbacks are transitions of one state machine.
  */
 @SuppressWarnings("ReferenceEquality") // identifies instructions, frames, streams and arrays
 final class ListTraversal {

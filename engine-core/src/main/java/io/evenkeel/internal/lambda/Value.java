@@ -13,7 +13,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An abstract value: what the analysis knows about a local variable, a stack entry or a result. Immutable. */
+/**
+ * An abstract value: what the analysis knows about a local variable, a stack entry or a result. The file is long because
+ * it lists every kind of value. Immutable.
+ */
 public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
     /** Returns a type that the value is proven to have unless it is null. */
