@@ -147,7 +147,8 @@ final class ListKeysTest {
                         .filter(key -> key instanceof List)
                         .count())
                 .isEqualTo(ROWS);
-        assertThat(tagged.map(row -> Optional.of(row.tags()).isPresent()).countByValue())
+        assertThat(tagged.map(row -> Optional.ofNullable(row.tags()).isPresent())
+                        .countByValue())
                 .isEqualTo(Map.of(true, (long) ROWS));
         assertThat(counts(ListKeysTest::key)
                         .filter(pair -> pair.key() != null)
