@@ -72,13 +72,12 @@ final class Batch {
             rows.put(code.row(), Tables.rows(code.row()));
         }
         List<Object> all = rows.get(code.row());
+        List<Object> first = all.subList(0, program.table().size());
+        List<Object> input = program.readsMaps() ? Tables.withMaps(first, code.tagged()) : first;
         Outcome expected = Outcome.of(
                 code,
                 session(Setup.OPTIMIZER_OFF),
-                () -> new Oracle(
-                        code,
-                        all.subList(0, program.table().size()),
-                        all.subList(0, program.side().size())));
+                () -> new Oracle(code, input, all.subList(0, program.side().size())));
         coverage.add(
                 expected,
                 check(code, Setup.of(program.seed()), expected, outputs),
@@ -103,7 +102,7 @@ final class Batch {
 
     private Dataset<Object> scan(Compiled code, Setup setup, Table table) {
         return scans.computeIfAbsent(
-                new Scan(setup, code.program().input(), table, code.row()),
+                new Scan(setup, code.program().input(), table, code.classOf(table)),
                 unused -> tables.read(table, code, session(setup)));
     }
 

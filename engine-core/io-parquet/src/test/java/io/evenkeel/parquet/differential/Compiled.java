@@ -19,7 +19,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** A program with its loaded classes. */
-record Compiled(Program program, Class<?> type, Class<?> row) {
+record Compiled(Program program, Class<?> type, Class<?> row, Class<?> tagged) {
 
     /** Compiles programs in one run of the compiler. The class files go to disk, where the engine reads them. */
     static void compile(List<Program> programs, Path directory) throws IOException, URISyntaxException {
@@ -44,7 +44,16 @@ record Compiled(Program program, Class<?> type, Class<?> row) {
     }
 
     static Compiled load(Program program, ClassLoader loader) throws ClassNotFoundException {
-        return new Compiled(program, loader.loadClass(program.name()), loader.loadClass(program.model() + "$Row"));
+        return new Compiled(
+                program,
+                loader.loadClass(program.name()),
+                loader.loadClass(program.model() + "$Row"),
+                loader.loadClass(program.model() + "$Tagged"));
+    }
+
+    /** Returns the class that a table is read as. The two inputs of a program are never the same table. */
+    Class<?> classOf(Tables.Table table) {
+        return table == program.table() && program.readsMaps() ? tagged : row;
     }
 
     /** A new instance of a function. */

@@ -107,6 +107,9 @@ final class EnginePlan implements Evaluation {
                 yield rows;
             }
             case WRAP -> rows.map(function(f, 0)).filter(predicate(f, 1)).map(function(f, 2));
+            case LIST ->
+                moved(step, rows.map(function(f, 0))).filter(predicate(f, 1)).map(function(f, 2));
+            case LOOKUP -> moved(step, rows.filter(predicate(f, 0))).map(function(f, 1));
             case PARTITIONS -> mapPartitions(rows, function(f, 0));
             case UNION -> rows.union(tables.apply(code.program().side())).filter(predicate(f, 0));
             case KEYS -> keyed(f).mapValues(function(f, 1)).keys().map(function(f, 2));
@@ -182,6 +185,10 @@ final class EnginePlan implements Evaluation {
             }
             return mapped.iterator();
         });
+    }
+
+    private static Dataset<Object> moved(Step step, Dataset<Object> input) {
+        return step.partitions() == 0 ? input : input.repartition(step.partitions());
     }
 
     private static <V> KeyedDataset<Object, V> sized(Step step, KeyedDataset<Object, V> shuffled) {

@@ -5,12 +5,22 @@ final class Expressions {
     private final ClassSource source;
     private final Functions functions;
     private final boolean throwing;
+    private final boolean failsOnNull;
 
     /** @param throwing whether some expressions throw for some rows */
     Expressions(ClassSource source, Functions functions, boolean throwing) {
         this.source = source;
         this.functions = functions;
         this.throwing = throwing;
+        this.failsOnNull = !throwing && source.oneIn(10);
+    }
+
+    /**
+     * Returns whether expressions may throw a {@link NullPointerException}. They then throw nothing else, since the order of
+     * rows would decide which exception ends the job.
+     */
+    boolean failsOnNull() {
+        return failsOnNull;
     }
 
     /** An expression of type long. */
@@ -72,7 +82,7 @@ final class Expressions {
 
     private String inline(String row, int depth) {
         String x = source.name("x");
-        return switch (source.below(14)) {
+        return switch (source.below(15)) {
             case 0, 1 -> number(row, depth) + source.pick(" + ", " - ", " ^ ", " * ") + number(row, depth);
             case 2 -> condition(row, depth) + " ? " + number(row, depth) + " : " + number(row, depth);
             case 3 ->
@@ -113,6 +123,10 @@ final class Expressions {
                 source.pick("Math.max(", "Math.min(", "Long.compare(") + number(row, depth) + ", " + number(row, 0)
                         + ")";
             case 11 -> "((LongSupplier) @::b).getAsLong()";
+            case 12 -> {
+                Lists lists = new Lists(source, this);
+                yield lists.number(lists.of(row));
+            }
             default -> functions.counted(number(row, depth));
         };
     }

@@ -46,6 +46,8 @@ final class Model {
               public int hashCode() { return (int) (n / 2); } }
             public record Tag(String s, int low) implements Serializable { Tag(Row r) { this(r.s(), r.a() & 7); } }
             public record Box(Row row, long n) implements Serializable { Box(Row r) { this(r, $BOXED); } }
+            public record Listed(int a, List<Object> list) implements Serializable {}
+            public record Tagged(Row row, Map<String, Long> sizes, Map<String, String> tags) implements Serializable {}
             public static class Total implements Serializable {
               long sum; long count;
               Total add(long n) { sum += n; count++; return this; }

@@ -82,7 +82,8 @@ final class Oracle implements Evaluation {
                         .<Object>flatMap(list -> ((List<?>) list).stream())
                         .toList();
             case CACHE, CACHE_STATEMENT, SERIALIZED, REPARTITION -> rows;
-            case WRAP -> map(filter(map(rows, function(f, 0)), code.function(f, 1)), function(f, 2));
+            case LOOKUP -> map(filter(rows, code.function(f, 0)), function(f, 1));
+            case WRAP, LIST -> map(filter(map(rows, function(f, 0)), code.function(f, 1)), function(f, 2));
             case UNION -> filter(Stream.concat(rows.stream(), small.stream()).toList(), code.function(f, 0));
             case KEYS -> {
                 map(rows, function(f, 1));

@@ -4,7 +4,8 @@ import io.evenkeel.parquet.differential.Tables.Table;
 import java.util.List;
 
 /**
- * A random plan, the actions that run on it, and the source of its functions. Every step turns rows into rows.
+ * A random plan, the actions that run on it, and the source of its functions. Every step turns rows into rows,
+ * except for {@link Kind#LOOKUP}.
  *
  * @param model the class that declares {@code Row}
  * @param side the second input of joins and unions
@@ -38,6 +39,10 @@ record Program(
         CACHE_STATEMENT,
         SERIALIZED,
         WRAP,
+        /** Maps rows to lists or to records with a list, shuffles them if it has partitions, filters them and maps them back. */
+        LIST,
+        /** Filters a table with maps, shuffles it if it has partitions, and maps it to rows. It can only be the first step. */
+        LOOKUP,
         PARTITIONS,
         UNION,
         KEYS,
@@ -96,6 +101,11 @@ record Program(
         public String toString() {
             return result + "" + functions;
         }
+    }
+
+    /** Returns whether the first input is read with its maps, which only Parquet files have. */
+    boolean readsMaps() {
+        return !steps.isEmpty() && steps.get(0).kind() == Kind.LOOKUP;
     }
 
     /** How many counters belong to functions whose results are cached after the first action. */

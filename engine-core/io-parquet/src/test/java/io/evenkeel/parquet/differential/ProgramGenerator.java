@@ -13,6 +13,7 @@ import java.util.List;
 /** Generates the program of a seed. Confined to one thread. */
 final class ProgramGenerator {
     private static final String UNUSED = "";
+    private static final int JOIN_KEYS = 8;
     private static final String STATE = """
             public static final AtomicLongArray CALLS = new AtomicLongArray(%d);
             public static LongAccumulator[] accumulators;
@@ -40,12 +41,18 @@ final class ProgramGenerator {
     }
 
     private Program program(long seed) {
+        Input input = source.pick(Input.values());
+        boolean readsMaps = input == Input.PARQUET && source.oneIn(3);
         List<Step> steps = new ArrayList<>();
         for (int i = 0, count = source.pick(0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5); i < count; i++) {
             Kind kind = source.oneIn(2)
                     ? source.pick(Kind.values())
-                    : source.pick(Kind.MAP, Kind.MAP, Kind.FILTER, Kind.FILTER, Kind.CACHE, Kind.JOIN);
-            if (i > 0 && kind.caches() && steps.get(i - 1).kind().caches()) {
+                    : source.pick(Kind.MAP, Kind.MAP, Kind.FILTER, Kind.FILTER, Kind.CACHE, Kind.JOIN, Kind.LIST);
+            if (i == 0 && readsMaps) {
+                kind = Kind.LOOKUP;
+            } else if (kind == Kind.LOOKUP) {
+                kind = Kind.LIST; // the rows have no maps
+            } else if (i > 0 && kind.caches() && steps.get(i - 1).kind().caches()) {
                 kind = Kind.MAP; // the storage level of a dataset cannot be changed
             }
             functions.countIn(2 * i);
@@ -69,7 +76,7 @@ final class ProgramGenerator {
                 name,
                 model,
                 text,
-                source.pick(Input.values()),
+                input,
                 source.oneIn(5) ? Table.LARGE : Table.MEDIUM,
                 side,
                 effect,
@@ -100,7 +107,15 @@ final class ProgramGenerator {
                                 "Box", source.oneIn(2) ? "r.n() % 5 != 2" : expressions.condition("r.row()", 1)),
                         functions.operator(
                                 "Box", "Row", source.pick("r.row()", "r.row().withB(r.n())", "result(1, r.n())")));
-            case KEYS -> List.of(key(), mapping(), functions.operator("Object", "Row", "result(r, 1)"));
+            case LIST -> source.oneIn(2) ? listAsValue() : listAsComponent();
+            case LOOKUP -> {
+                Lookups lookups = new Lookups(source, expressions);
+                yield List.of(
+                        functions.predicate("Tagged", lookups.condition()),
+                        functions.operator("Tagged", "Row", lookups.row()));
+            }
+            case KEYS ->
+                List.of(key(), mapping(), functions.operator("Object", "Row", "result(" + partOfKey("r") + ", 1)"));
             case VALUES -> List.of(key(), mapping());
             case SORT -> List.of(comparableKey());
             case REDUCE -> List.of(key(), reduction());
@@ -111,7 +126,7 @@ final class ProgramGenerator {
                         functions.operator(
                                 "Pair<Object, Iterable<Row>>",
                                 "Row",
-                                "result(r.key(), " + groups.number("r.value()") + ")"));
+                                "result(" + partOfKey("r.key()") + ", " + groups.number("r.value()") + ")"));
             case FOLD ->
                 List.of(
                         key(),
@@ -125,7 +140,8 @@ final class ProgramGenerator {
                 List.of(
                         key(),
                         measure(),
-                        functions.operator("Pair<Object, Long>", "Row", "result(r.key(), r.value())"));
+                        functions.operator(
+                                "Pair<Object, Long>", "Row", "result(" + partOfKey("r.key()") + ", r.value())"));
             case PAIR_SUM ->
                 List.of(
                         functions.operator(
@@ -138,12 +154,14 @@ final class ProgramGenerator {
                                                 "r.n()",
                                                 "r.b()",
                                                 "new Tag(r)",
+                                                listKey(),
                                                 expressions.number("r", 1) + " % 50")
                                         + ", " + expressions.number("r", 1) + " % 999)"),
                         functions.literal(
                                 "SerializableBiFunction<Long, Long, Long>",
                                 source.pick("Long::sum", "Math::max", "(x, y) -> x + y")),
-                        functions.operator("Pair<Object, Long>", "Row", "result(r.key(), r.value())"));
+                        functions.operator(
+                                "Pair<Object, Long>", "Row", "result(" + partOfKey("r.key()") + ", r.value())"));
             case COGROUP, JOIN, LEFT_JOIN, RIGHT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN -> join(kind, sideCounter);
         };
     }
@@ -167,9 +185,39 @@ final class ProgramGenerator {
         };
     }
 
+    /** To a list, filter, result. */
+    private List<String> listAsValue() {
+        Lists lists = new Lists(source, expressions);
+        return List.of(
+                functions.operator("Row", "List<Object>", lists.mixed("r")),
+                functions.predicate("List<Object>", lists.condition("r")),
+                functions.operator(
+                        "List<Object>",
+                        "Row",
+                        "result(" + source.pick("1", "1", "r") + ", " + lists.number("r") + ")"));
+    }
+
+    /** To a record with a list that may be null, filter, result. */
+    private List<String> listAsComponent() {
+        Lists lists = new Lists(source, expressions);
+        boolean isNullable = source.oneIn(3);
+        String list = (isNullable ? expressions.condition("r", 0) + " ? null : " : "") + lists.mixed("r");
+        return List.of(
+                functions.operator("Row", "Listed", "new Listed(r.a(), " + list + ")"),
+                functions.predicate(
+                        "Listed",
+                        (isNullable ? source.pick("r.list() == null || ", "r.list() != null && ") : "")
+                                + lists.condition("r.list()")),
+                functions.operator(
+                        "Listed",
+                        "Row",
+                        "result(r.a(), " + (isNullable ? "r.list() == null ? -1 : " : "") + lists.number("r.list()")
+                                + ")"));
+    }
+
     /** Left key, right key, right filter, right values, filter of joined rows, result. */
     private List<String> join(Kind kind, int sideCounter) {
-        int keys = source.below(6);
+        int keys = source.below(JOIN_KEYS);
         String left = joinKey(keys);
         String joined = kind == Kind.JOIN ? joinCondition() : UNUSED;
         String result = kind == Kind.SEMI_JOIN || kind == Kind.ANTI_JOIN ? UNUSED : joinResult(kind);
@@ -195,7 +243,7 @@ final class ProgramGenerator {
                 switch (source.below(4)) {
                     case 0 -> "true";
                     case 1 -> "order(r.value().left(), r.value().right()) <= 0";
-                    case 2 -> "r.key().hashCode() % 5 != 0";
+                    case 2 -> partOfKey("r.key()") + ".hashCode() % 5 != 0";
                     default -> expressions.condition(source.pick("r.value().left()", "r.value().right()"), 1);
                 });
     }
@@ -269,7 +317,9 @@ final class ProgramGenerator {
 
     private String total() {
         return functions.operator(
-                "Pair<Object, Total>", "Row", "result(r.key(), r.value().sum * 31 + r.value().count)");
+                "Pair<Object, Total>",
+                "Row",
+                "result(" + partOfKey("r.key()") + ", r.value().sum * 31 + r.value().count)");
     }
 
     private String mapping() {
@@ -301,12 +351,29 @@ final class ProgramGenerator {
     }
 
     private String key() {
-        return switch (source.below(7)) {
+        return switch (source.below(8)) {
             case 0 -> functions.literal(Functions.type("Row", "Tag"), "Tag::new");
             case 2 -> functions.literal(Functions.type("Row", "Integer"), "Row::n");
-            case 1 -> joinKey(source.below(6));
+            case 1 -> joinKey(source.below(JOIN_KEYS));
+            case 3 -> functions.operator("Row", "List<Object>", listKey());
             default -> comparableKey();
         };
+    }
+
+    private String listKey() {
+        return new Lists(source, expressions).mixed("r");
+    }
+
+    /** Returns a key of any class, or an object that depends on a part of it. That is null only if the key is. */
+    private String partOfKey(String key) {
+        return source.pick(
+                        "@",
+                        "@",
+                        "@",
+                        "Boolean.valueOf(@ != null)",
+                        "(@ instanceof List ? (Object) ((List<?>) @).size() : @)",
+                        "(@ instanceof List ? ((List<?>) @).get(1) : @)")
+                .replace("@", key);
     }
 
     private String comparableKey() {
@@ -334,6 +401,12 @@ final class ProgramGenerator {
                 functions.literal(
                         Functions.type("Row", "Integer"), source.pick("Row::a", "Scored::a", "r -> r.a() % " + keys));
             case 4 -> functions.operator("Row", "Key", "new Key(" + n + ")");
+            case 5 ->
+                functions.operator(
+                        "Row",
+                        "List<Object>",
+                        source.pick("List.of(", "List.of(", "Arrays.asList(") + n + ", r.a() & 1)");
+            case 6 -> functions.operator("Row", "List<Object>", "List.of(r.s(), r.a() % " + keys + ", r.c())");
             default -> functions.operator("Row", "Pair<Long, Integer>", "Pair.of(" + n + ", r.a() & 1)");
         };
     }

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,23 @@ record Tables(Path directory) {
         }
     }
 
+    /** A line with maps. Some are empty, and {@code tags} and its values may be null. */
+    public record TaggedLine(
+            Line row, Map<String, Long> sizes, @Nullable Map<String, @Nullable String> tags) {
+        static TaggedLine of(Line line) {
+            int i = line.a();
+            Map<String, Long> sizes = new LinkedHashMap<>();
+            Map<String, @Nullable String> tags = new LinkedHashMap<>();
+            for (int entry = 0; entry < i % 5; entry++) {
+                sizes.put("k" + (i / 5 + entry) % 4, i * 31L % 101 + entry);
+            }
+            for (int entry = 0; entry < i % 3; entry++) {
+                tags.put("k" + (i / 3 + entry) % 4, (i + entry) % 7 == 0 ? null : "v" + i % 4);
+            }
+            return new TaggedLine(line, sizes, i % 11 == 6 ? null : tags);
+        }
+    }
+
     static Tables write(Path directory) throws IOException {
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             for (Table table : Table.values()) {
@@ -81,10 +100,13 @@ record Tables(Path directory) {
                     parts.add(session.of(lines).coalesce(1));
                     from += size;
                 }
-                ParquetFiles.write(
-                                parts.stream().reduce(Dataset::union).orElseThrow(),
-                                directory.resolve(table + ".parquet").toString())
+                Dataset<Line> all = parts.stream().reduce(Dataset::union).orElseThrow();
+                ParquetFiles.write(all, directory.resolve(table + ".parquet").toString())
                         .saveRecords(Line.class);
+                ParquetFiles.write(
+                                all.map(TaggedLine::of),
+                                directory.resolve(table + ".maps").toString())
+                        .saveRecords(TaggedLine.class);
             }
         }
         return new Tables(directory);
@@ -92,12 +114,14 @@ record Tables(Path directory) {
 
     @SuppressWarnings("unchecked") // rows are only passed to the program's own functions
     Dataset<Object> read(Table table, Compiled code, EngineSession session) {
-        Class<Object> row = (Class<Object>) code.row();
+        Class<Object> row = (Class<Object>) code.classOf(table);
         String path = directory.resolve(table.toString()).toString();
         return switch (code.program().input()) {
             case CSV -> session.csv(path + ".csv").records(row);
             case JSON -> session.json(path + ".json").records(row);
-            case PARQUET -> ParquetFiles.read(session, path + ".parquet").records(row);
+            case PARQUET ->
+                ParquetFiles.read(session, path + (row == code.tagged() ? ".maps" : ".parquet"))
+                        .records(row);
         };
     }
 
@@ -110,5 +134,16 @@ record Tables(Path directory) {
             rows.add(constructor.newInstance(line.a(), line.b(), line.c(), line.s(), line.t(), line.n()));
         }
         return rows;
+    }
+
+    /** Returns the first {@link #rows} with their maps. */
+    static List<Object> withMaps(List<Object> rows, Class<?> tagged) throws ReflectiveOperationException {
+        var constructor = tagged.getConstructors()[0];
+        List<Object> all = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            TaggedLine line = TaggedLine.of(Line.of(i));
+            all.add(constructor.newInstance(rows.get(i), line.sizes(), line.tags()));
+        }
+        return all;
     }
 }
