@@ -1,19 +1,17 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ElementPairs;
 import io.evenkeel.internal.exec.project.ExpandingSink;
+import io.evenkeel.internal.exec.project.ForwardingSink;
 import io.evenkeel.internal.exec.project.PushListener;
 import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.UnnestedRows;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * in batches: see {@link UnnestedRows}. It goes on row by row once that fails, or the next sink takes the results one
  * at a time. Confined to the task's thread.
  */
-final class UnnestSink implements ExpandingSink {
+final class UnnestSink extends ForwardingSink implements ExpandingSink {
     /** A slow task can be split after this many input rows. */
     private static final int MIN_PACED_ROWS = 128;
 
@@ -39,7 +37,6 @@ final class UnnestSink implements ExpandingSink {
     }
 
     private final SerializableFunction<?, ?> function;
-    private final ColumnSink calling;
     private final RowByRow operator;
     private final RowPacer pacer;
     private final ColumnSink next;
@@ -60,8 +57,8 @@ final class UnnestSink implements ExpandingSink {
             RowByRow operator,
             RowPacer pacer,
             ColumnSink next) {
+        super(calling);
         this.function = function;
-        this.calling = calling;
         this.operator = operator;
         this.pacer = pacer;
         this.next = next;
@@ -81,26 +78,6 @@ final class UnnestSink implements ExpandingSink {
     @Override
     public ColumnSink with(SerializableFunction<Object, Object> expansion, ColumnSink calling) {
         return new UnnestSink(expansion, calling, operator, pacer, next);
-    }
-
-    @Override
-    public boolean accept(Object row) throws Exception {
-        return calling.accept(row);
-    }
-
-    @Override
-    public @Nullable BitSet componentsRead(ComponentReads reads) {
-        return calling.componentsRead(reads);
-    }
-
-    @Override
-    public PartsRead partsRead() {
-        return calling.partsRead();
-    }
-
-    @Override
-    public boolean endsInSingleRows() {
-        return true;
     }
 
     @Override

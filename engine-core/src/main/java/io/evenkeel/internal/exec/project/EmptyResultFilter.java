@@ -1,16 +1,13 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  * validation does for most rows. Its tests run on vectors, and the function is called for the other rows, whatever it does
  * for those. It stops trying once it drops too few. Confined to the task's thread.
  */
-public final class EmptyResultFilter implements ColumnSink {
+public final class EmptyResultFilter extends ForwardingSink {
     /** It goes on while it has dropped half of the rows, apart from so many. */
     private static final int FREE_ROWS = 1 << 10;
 
     private final SerializableFunction<?, ?> function;
-    private final ColumnSink calling;
     private final Vector marks = new Vector();
 
     /** The dropped rows less the others, plus the free ones; negative once it has stopped. */
@@ -39,8 +35,8 @@ public final class EmptyResultFilter implements ColumnSink {
 
     /** @param calling calls the function for each row, and passes its results on */
     public EmptyResultFilter(SerializableFunction<?, ?> function, ColumnSink calling) {
+        super(calling);
         this.function = function;
-        this.calling = calling;
     }
 
     @Override
@@ -98,26 +94,6 @@ public final class EmptyResultFilter implements ColumnSink {
             marked[positions[row]] = needed[positions[row]];
             balance += 1 - 2 * needed[positions[row]];
         }
-        return true;
-    }
-
-    @Override
-    public boolean accept(Object row) throws Exception {
-        return calling.accept(row);
-    }
-
-    @Override
-    public @Nullable BitSet componentsRead(ComponentReads reads) {
-        return calling.componentsRead(reads);
-    }
-
-    @Override
-    public PartsRead partsRead() {
-        return calling.partsRead();
-    }
-
-    @Override
-    public boolean endsInSingleRows() {
         return true;
     }
 }
