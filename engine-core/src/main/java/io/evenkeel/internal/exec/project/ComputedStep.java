@@ -12,7 +12,6 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.stats.LongAccumulator;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -28,7 +27,7 @@ final class ComputedStep {
     private final List<RowWork.Step> steps;
     private final int[] positions = new int[Batch.MAX_ROWS];
     private final FunctionEvaluator evaluator;
-    private final Vector passed = new Vector();
+    private final SelectionColumn passed = new SelectionColumn();
 
     /** Whether calling the function for each row also pays. */
     private final boolean computesEachRow;
@@ -125,14 +124,8 @@ final class ComputedStep {
             return null;
         }
         if (!steps.isEmpty()) {
-            long[] met = passed.open(rows.end());
-            Arrays.fill(met, 0, rows.end(), 0);
-            long[] present = presence < 0 ? null : columns[presence].words(rows.end());
-            for (int row = 0; row < count; row++) {
-                met[positions[row]] = present == null ? 1 : present[positions[row]];
-            }
-            columns = Arrays.copyOf(columns, columns.length + 1);
-            columns[columns.length - 1] = passed;
+            passed.select(rows, positions, count, presence < 0 ? null : columns[presence]);
+            columns = passed.after(columns);
         }
         return rows.with(columns, steps, results);
     }

@@ -7,7 +7,6 @@ import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ public final class EmptyResultFilter extends ForwardingSink {
     private static final int FREE_ROWS = 1 << 10;
 
     private final SerializableFunction<?, ?> function;
-    private final Vector marks = new Vector();
+    private final SelectionColumn marks = new SelectionColumn();
 
     /** The dropped rows less the others, plus the free ones; negative once it has stopped. */
     private long balance = FREE_ROWS;
@@ -51,9 +50,7 @@ public final class EmptyResultFilter extends ForwardingSink {
         if (balance < 0 || current == null || rows.size() > Batch.MAX_ROWS || !mark(rows, current)) {
             return calling.acceptAll(rows);
         }
-        Vector[] columns = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
-        columns[columns.length - 1] = marks;
-        return calling.acceptAll(rows.with(columns, current.selection(), rows.records()));
+        return calling.acceptAll(rows.with(marks.after(rows.columns()), current.selection(), rows.records()));
     }
 
     private Plan plan(ColumnRows rows, RowFilter steps) {
@@ -87,11 +84,9 @@ public final class EmptyResultFilter extends ForwardingSink {
             balance = -1;
             return false;
         }
+        marks.select(rows, positions, count, needsCall[0]);
         long[] needed = needsCall[0].words(rows.end());
-        long[] marked = marks.open(rows.end());
-        Arrays.fill(marked, 0, rows.end(), 0);
         for (int row = 0; row < count; row++) {
-            marked[positions[row]] = needed[positions[row]];
             balance += 1 - 2 * needed[positions[row]];
         }
         return true;

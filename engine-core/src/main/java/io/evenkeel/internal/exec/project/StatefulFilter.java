@@ -11,7 +11,6 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Vector;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
@@ -93,7 +92,7 @@ public final class StatefulFilter implements Records<Object> {
 
     private final class Filtering implements ColumnSink {
         private final ColumnSink next;
-        private final Vector marks = new Vector();
+        private final SelectionColumn marks = new SelectionColumn();
         private @Nullable ColumnRows planned;
         private @Nullable PairProjection projection;
         private List<RowWork.Step> selection = List.of();
@@ -120,11 +119,9 @@ public final class StatefulFilter implements Records<Object> {
             if (pairs == null) {
                 return rows.push(this);
             }
-            long[] passed = marks.open(rows.end());
-            Arrays.fill(passed, 0);
+            long[] passed = marks.clear(rows);
             pairs.filter().forEach(rows, (positions, count) -> mark(rows, pairs.key(), positions, count, passed));
-            Vector[] columns = Arrays.copyOf(rows.columns(), rows.columns().length + 1);
-            columns[columns.length - 1] = marks;
+            Vector[] columns = marks.after(rows.columns());
             int taken =
                     next.acceptAll(rows.with(columns, selection, rows.records()).onPush(PushListener.NONE));
 
