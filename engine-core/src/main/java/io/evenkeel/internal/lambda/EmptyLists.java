@@ -35,12 +35,15 @@ final class EmptyLists {
 
     /** Returns whether a value is known to be an empty collection. */
     static boolean isEmpty(Value value) {
-        return value.equals(LIST)
-                || value.equals(ARRAY_LIST)
-                || (value instanceof Value.Captured constant
-                        && ConstantClasses.isHolder(constant.type())
-                        && constant.object() instanceof Collection<?> values
-                        && values.isEmpty());
+        return value.equals(LIST) || value.equals(ARRAY_LIST) || isEmptyConstant(value);
+    }
+
+    /** Returns whether a value is a captured collection that is empty and immutable. */
+    static boolean isEmptyConstant(Value value) {
+        return value instanceof Value.Captured constant
+                && ConstantClasses.isHolder(constant.type())
+                && constant.object() instanceof Collection<?> values
+                && values.isEmpty();
     }
 
     /** Returns the list that a constructor creates; null for any other object. */

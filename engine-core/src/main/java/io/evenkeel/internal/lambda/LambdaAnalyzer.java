@@ -146,15 +146,11 @@ public final class LambdaAnalyzer {
      */
     public static Trace trace(
             SerializableFunction<?, ?> function, InputShape rows, @Nullable Traversed list, List<Boolean> answers) {
-        List<Value> argument = List.of(list == null ? Input.ROW : ListTraversal.ARGUMENT);
-        Function<Findings, Analysis> onPath =
-                findings -> interpret(function, SerializableFunction.class, argument, () -> findings);
-        return cached(
-                TRACES,
-                () -> FunctionKey.of(function, MAX_CACHED_VALUES), // a trace refers to the content of tables
+        return cachedTrace(
+                function,
+                list == null ? Input.ROW : ListTraversal.ARGUMENT,
                 List.of(rows, Optional.ofNullable(list), answers),
-                cause -> Trace.UNKNOWN,
-                () -> ExecutionPath.trace(rows, list, answers, onPath));
+                onPath -> ExecutionPath.trace(rows, list, answers, onPath));
     }
 
     /**
@@ -162,14 +158,30 @@ public final class LambdaAnalyzer {
      * this path, and otherwise 1.
      */
     public static Trace traceEmptyResult(SerializableFunction<?, ?> function, InputShape rows, List<Boolean> answers) {
-        Function<Findings, Analysis> onPath =
-                findings -> interpret(function, SerializableFunction.class, List.of(Input.ROW), () -> findings);
+        return cachedTrace(
+                function,
+                Input.ROW,
+                List.of(rows, EmptyLists.class, answers),
+                onPath -> ExecutionPath.traceEmptyResult(rows, answers, onPath));
+    }
+
+    /**
+     * Returns the trace that a tracer gets from the interpreter of a function.
+     *
+     * @param context all that the trace depends on besides the function
+     */
+    private static Trace cachedTrace(
+            SerializableFunction<?, ?> function,
+            Value argument,
+            List<Object> context,
+            Function<Function<Findings, Analysis>, Trace> tracer) {
         return cached(
                 TRACES,
-                () -> FunctionKey.of(function, MAX_CACHED_VALUES),
-                List.of(rows, EmptyLists.class, answers),
+                () -> FunctionKey.of(function, MAX_CACHED_VALUES), // a trace refers to the content of tables
+                context,
                 cause -> Trace.UNKNOWN,
-                () -> ExecutionPath.traceEmptyResult(rows, answers, onPath));
+                () -> tracer.apply(findings ->
+                        interpret(function, SerializableFunction.class, List.of(argument), () -> findings)));
     }
 
     /** Traces a function of two arguments, as a function of the pairs of these. */

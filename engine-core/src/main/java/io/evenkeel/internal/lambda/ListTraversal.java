@@ -2,7 +2,6 @@ package io.evenkeel.internal.lambda;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.internal.codec.ClassFiles;
-import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.lambda.Value.Container;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
@@ -10,7 +9,6 @@ import io.evenkeel.record.Pair;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -155,10 +153,7 @@ final class ListTraversal {
             return pair(first(returned));
         } else if (state != State.UNUSED && state != State.DONE) {
             return null;
-        } else if (returned instanceof Value.Captured constant
-                && ConstantClasses.isHolder(constant.type())
-                && constant.object() instanceof Collection<?> values
-                && values.isEmpty()) {
+        } else if (EmptyLists.isEmptyConstant(returned)) {
             return pair(null);
         } else if (returned instanceof Container single && single.elements() != Special.UNSET && isOfNothing()) {
             return pair(single.elements() == Special.UNREAD ? null : single.elements());
