@@ -80,6 +80,11 @@ public final class ConstantClasses {
         return VALUES.contains(type);
     }
 
+    /** Returns whether the class is a {@linkplain #isValue value} or an enum. The class of a constant with a body is neither. */
+    public static boolean isValueOrEnum(Class<?> type) {
+        return type.isEnum() || isValue(type);
+    }
+
     /** Returns whether it is one of the engine's immutable classes for rows with a run-time schema. */
     public static boolean isRowOrSchema(Class<?> type) {
         return type == Row.class || type == Schema.class || type == ColumnType.class;

@@ -74,7 +74,7 @@ public record ComputedColumns(
 
     /** Returns whether a new column can hold the values of a type, because they are immutable. */
     public static boolean canHold(Class<?> type) {
-        return type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type);
+        return type.isPrimitive() || ConstantClasses.isValueOrEnum(type);
     }
 
     /** Returns only the layout of a pure function's results, whose new columns follow those of its input. */

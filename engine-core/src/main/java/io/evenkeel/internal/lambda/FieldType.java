@@ -57,6 +57,6 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
 
     /** Returns whether its values are never equal to those of another exact type. */
     public boolean isExact() {
-        return ConstantClasses.isValue(type) || type.isEnum() || type.isRecord();
+        return ConstantClasses.isValueOrEnum(type) || type.isRecord();
     }
 }

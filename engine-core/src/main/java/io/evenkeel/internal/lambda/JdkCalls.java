@@ -159,7 +159,7 @@ final class JdkCalls {
         return method.getDeclaringClass() == List.class
                 && method.getName().equals("of")
                 && arguments.size() > 1
-                && arguments.stream().allMatch(value -> value.type().isEnum() || ConstantClasses.isValue(value.type()))
+                && arguments.stream().allMatch(value -> ConstantClasses.isValueOrEnum(value.type()))
                 && areInert(arguments);
     }
 
