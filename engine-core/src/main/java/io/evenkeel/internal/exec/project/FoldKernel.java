@@ -182,7 +182,7 @@ final class FoldKernel implements VectorProgram.Step {
         for (int row = 0; row < count; row++) {
             int id = (int) ids[row];
             int length = offsets.length(id);
-            if (length == 0 && offsets.listSize(id) > 0) { // the scan has added it as an object
+            if (!offsets.isInChildVectors(id)) {
                 resources.declined.add(positions[row]);
             }
             ends[row] = offsets.start(id) + length;

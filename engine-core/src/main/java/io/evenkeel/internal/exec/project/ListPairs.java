@@ -94,7 +94,7 @@ final class ListPairs extends ElementPairs {
             int first = length == 0 ? 0 : lists.start(id);
             int end = first + Math.max(1, length);
             if (size + end - first > Batch.MAX_ROWS
-                    || lists.listSize(id) != length
+                    || !lists.isInChildVectors(id)
                     || (earlierFolds > 0 && length > MAX_FOLDED_LENGTH)) {
                 return index;
             }
