@@ -5,10 +5,10 @@ import io.evenkeel.event.EngineEvent;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Sessions of one slot that count the rows that their tasks process one at a time. */
-final class CountingSession {
+public final class CountingSession {
     private CountingSession() {}
 
-    static EngineSession start(LongAdder rowWise) {
+    public static EngineSession start(LongAdder rowWise) {
         return EngineSession.builder()
                 .master("local[1]")
                 .config("evenkeel.default.parallelism", "1")

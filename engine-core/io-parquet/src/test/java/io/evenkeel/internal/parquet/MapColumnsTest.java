@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.event.EngineEvent;
+import io.evenkeel.parquet.CountingSession;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
 import java.nio.file.Path;
@@ -66,15 +66,7 @@ final class MapColumnsTest {
                         rows,
                         options -> options.withPageRowCountLimit(700).withRowGroupRowCountLimit(4_000))
                 .toString();
-        session = EngineSession.builder()
-                .master("local[1]")
-                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
-                .listener(event -> {
-                    if (event instanceof EngineEvent.TaskRowsCounted counted) {
-                        ROW_WISE.add(counted.rowWiseRows());
-                    }
-                })
-                .build();
+        session = CountingSession.start(ROW_WISE);
     }
 
     private static Event write(int id, Group row, SplittableRandom random) {
