@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
@@ -64,9 +65,13 @@ record MapReading(GroupType projection, List<ColumnReading> entry, String place)
                 && entries.asGroupType().getFieldCount() <= 2;
     }
 
-    /** Returns the reading of one entry with a value, as a pair. */
+    /** Returns the reading of one entry as a pair. */
+    @SuppressWarnings("NullAway") // keys and values may be null
     GroupReading entries() {
-        return GroupReading.of(projection.getType(0).asGroupType(), entry, found -> new Pair<>(found[0], found[1]));
+        return GroupReading.of(
+                projection.getType(0).asGroupType(),
+                entry,
+                found -> new Pair<>(found[0], found.length == 1 ? null : found[1]));
     }
 
     @Override
@@ -78,17 +83,17 @@ record MapReading(GroupType projection, List<ColumnReading> entry, String place)
     private final class MapConverter extends GroupConverter {
 
         private final Slot slot;
-        private final Converter entries = new GroupValues(entry, this::put);
+        private final Converter entries = entries().converter(pair -> put((Pair<?, ?>) Objects.requireNonNull(pair)));
         private Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
 
         MapConverter(Slot slot) {
             this.slot = slot;
         }
 
-        private void put(@Nullable Object[] found) {
+        private void put(Pair<?, ?> pair) {
             int size = map.size();
-            Object key = found[0];
-            map.put(key, found.length == 1 ? null : found[1]);
+            Object key = pair.key();
+            map.put(key, pair.value());
             if (map.size() == size && key != null && isParsed(key)) {
                 throw new BadValueException(
                         place,
