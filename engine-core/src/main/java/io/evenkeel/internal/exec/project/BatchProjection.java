@@ -37,17 +37,14 @@ final class BatchProjection {
     /** Created when the first object is encoded. */
     private @Nullable ColumnWriter writer;
 
-    /** Null unless the type is that of lists or maps. */
-    private final @Nullable CollectionEncoder collections;
+    /** Created when the first lists or maps are encoded from their child vectors. */
+    private @Nullable CollectionEncoder collections;
 
     BatchProjection(RecordLoops records, RowForm form, Batch into) {
         this.records = records;
         this.form = form;
         this.into = into;
         RowType rowType = into.rowType();
-        this.collections = form instanceof Column && rowType.withoutNull().kind() == RowType.Kind.ENCODED
-                ? CollectionEncoder.of(rowType.withoutNull().ownCodec())
-                : null;
         this.rowColumns = form instanceof RowForm.Elements row && hasSchema(rowType.withoutNull(), row)
                 ? RowColumns.of(form).orElse(null)
                 : null;
@@ -200,14 +197,10 @@ final class BatchProjection {
         } else if (value.kind() != RowType.Kind.ENCODED) {
             return false;
         }
-        boolean isEncoded = source.dictionary().isEncodedBy(value.ownCodec());
-        if (!isEncoded && (source.dictionary().listElements() == null || collections == null)) {
-            return false;
-        }
         Vector ids = into.column(into.columns() - 1);
-        ids.pick(source, positions, 0, count);
-        if (!isEncoded && collections != null && !collections.encode(ids, count)) {
-            ids.use(null);
+        if (source.dictionary().isEncodedBy(value.ownCodec())) {
+            ids.pick(source, positions, 0, count);
+        } else if (!takeCollections(source, positions, count, ids)) {
             return false;
         }
         boolean hasNull = ids.hasZero(count);
@@ -218,6 +211,26 @@ final class BatchProjection {
             into.column(0).fill(1);
         }
         return isNullable() || !hasNull;
+    }
+
+    /** Encodes lists or maps from their child vectors. Returns false for other values, or if the codec needs objects. */
+    private boolean takeCollections(Vector source, int[] positions, int count, Vector ids) {
+        if (source.dictionary().listElements() == null) {
+            return false;
+        }
+        CollectionEncoder encoder = collections == null
+                ? CollectionEncoder.of(into.rowType().withoutNull().ownCodec())
+                : collections;
+        if (encoder == null) {
+            return false;
+        }
+        collections = encoder;
+        ids.pick(source, positions, 0, count);
+        if (!encoder.encode(ids, count)) {
+            ids.use(null);
+            return false;
+        }
+        return true;
     }
 
     /** Returns the function from positions to values. A single column of objects needs no generated code. */

@@ -57,11 +57,14 @@ final class MapEncoder implements CollectionEncoder {
 
     /** Returns false if the entries are many, or a key repeats. */
     private boolean load(MapEntries entries, int from, int to) {
+        if (to - from > MAX_ENTRIES) {
+            return false;
+        }
         keys.clear();
         values.clear();
         for (int position = from; position < to; position++) {
             Pair<?, ?> entry = entries.element(position);
-            if (to - from > MAX_ENTRIES || keys.contains(entry.key())) {
+            if (keys.contains(entry.key())) {
                 return false;
             }
             keys.add(entry.key());
