@@ -158,14 +158,19 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return codec instanceof RowCodec row ? Optional.of(row.schema()) : Optional.empty();
     }
 
-    /** Returns whether the values are rows or lists with a part for each element. Both are hashed as lists. */
+    /** Returns whether the values are lists with a part for each element. */
     public boolean isList() {
-        return kind == Kind.PARTS && (type == Row.class || type == List.class);
+        return kind == Kind.PARTS && type == List.class;
+    }
+
+    /** Returns whether the values are lists or {@link Row}s with a part for each element. Both are hashed as lists. */
+    public boolean isListOrRow() {
+        return isList() || (kind == Kind.PARTS && type == Row.class);
     }
 
     /** Returns whether the values are beans. They are stored in columns, but define their own equality. */
     public boolean isBean() {
-        return kind == Kind.PARTS && !type.isRecord() && !type.isArray() && !isList();
+        return kind == Kind.PARTS && !type.isRecord() && !type.isArray() && !isListOrRow();
     }
 
     /** Returns whether the values may contain objects of the application's classes other than records and enums. */

@@ -68,7 +68,7 @@ public final class BatchHasher {
     private void ofRecords(Batch rows, long[] into) {
         BatchHasher inner = ofParts == null ? new BatchHasher() : ofParts;
         ofParts = inner;
-        boolean isList = rows.rowType().isList();
+        boolean isList = rows.rowType().isListOrRow();
         Arrays.fill(
                 into,
                 0,

@@ -125,7 +125,7 @@ public final class BatchView {
             forms.add(form(inner, next));
             next += inner.columns();
         }
-        return part.type().isArray() || part.isList()
+        return part.type().isArray() || part.isListOrRow()
                 ? new Elements(part.type(), forms, part.schema().orElse(null))
                 : new Struct(RecordShape.of(part.type()), forms);
     }
