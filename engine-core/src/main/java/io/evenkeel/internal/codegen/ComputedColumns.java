@@ -52,7 +52,7 @@ public record ComputedColumns(
             List<Class<?>> types = new ArrayList<>();
             RowForm form = numbered(given, columns, types);
             // Each row has its own list objects, as long as the function is not memoised. They must not hold its beans.
-            boolean mayReturnLists = records.form().hasScannedList(used)
+            boolean mayReturnLists = records.form().hasScannedCollection(used)
                     && given.beans().findAny().isEmpty()
                     && records.form().beans().findAny().isEmpty();
             if (!types.stream().allMatch(type -> canHold(type) || (type == List.class && mayReturnLists))) {

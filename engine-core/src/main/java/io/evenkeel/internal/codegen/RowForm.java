@@ -127,10 +127,10 @@ public sealed interface RowForm extends InputShape {
     }
 
     /** Returns whether one of some columns holds scanned {@linkplain #elementType lists} or {@linkplain #mapValueType maps}. */
-    default boolean hasScannedList(BitSet read) {
+    default boolean hasScannedCollection(BitSet read) {
         return this instanceof Column column
                 ? read.get(column.number()) && column.childType() != null
-                : parts().stream().anyMatch(part -> part.hasScannedList(read));
+                : parts().stream().anyMatch(part -> part.hasScannedCollection(read));
     }
 
     /** Returns the type of each column by its number; null for those that are not used. */

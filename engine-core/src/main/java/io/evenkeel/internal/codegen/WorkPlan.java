@@ -119,7 +119,7 @@ public record WorkPlan(
                 && read.isPure()
                 && columns != null
                 && (records.form().hasType(columns, String.class)
-                        || records.form().hasScannedList(columns)
+                        || records.form().hasScannedCollection(columns)
                         || isRow(values));
     }
 

@@ -47,7 +47,7 @@ final class ScannedBeans {
     ScannedBeans(List<PlanNode> nodes, Predicate<PlanNode> isPersisted) {
         for (PlanNode node : nodes) {
             derive(node)
-                    .filter(form -> (form.beans().findAny().isPresent() || form.hasScannedList(form.columns()))
+                    .filter(form -> (form.beans().findAny().isPresent() || form.hasScannedCollection(form.columns()))
                             && !isPersisted.test(node))
                     .ifPresent(form -> forms.put(node, form));
         }

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.format.scan.CollectionWriter;
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.ListWriter;
 import io.evenkeel.internal.record.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowCreationException;
@@ -118,7 +118,7 @@ final class ColumnNode {
 
     private static boolean supports(
             ColumnReading reading, ValueType type, boolean isConverted, ComponentWriter column, boolean isInList) {
-        ListWriter list = column.list();
+        CollectionWriter list = column.list();
         if (reading instanceof ListReading stored && list != null) {
             return !(isConverted && isInList)
                     && !(stored.element() instanceof FixedReading)
@@ -284,7 +284,7 @@ final class ColumnNode {
     private void readLists(
             ColumnNode child, ComponentWriter into, RowSpan rows, List<Flag> flags, Supplier<ChunkPages> pages) {
         ListSlots found = openSlots(child, pages);
-        ListWriter list = Objects.requireNonNull(reading instanceof MapReading ? into.entries() : into.list());
+        CollectionWriter list = Objects.requireNonNull(reading instanceof MapReading ? into.entries() : into.list());
         RowSpan inLists = found.read(rows, list.size());
         if (into.isWanted()) {
             child.read(list.elements(), inLists, List.of(), pages);

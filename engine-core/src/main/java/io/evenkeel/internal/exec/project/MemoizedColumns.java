@@ -77,7 +77,8 @@ final class MemoizedColumns implements ColumnFunction {
      * costs about as much as a lookup.
      */
     static Optional<MemoizedColumns> of(RowForm form, ComputedColumns computed, ColumnFunction called) {
-        return (computed.areNumbers() && !form.createsObjects(computed.used())) || form.hasScannedList(computed.used())
+        return (computed.areNumbers() && !form.createsObjects(computed.used()))
+                        || form.hasScannedCollection(computed.used())
                 ? Optional.empty()
                 : Optional.of(new MemoizedColumns(form, computed.used(), computed.types(), called));
     }

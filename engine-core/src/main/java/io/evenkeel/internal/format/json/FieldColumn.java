@@ -3,8 +3,8 @@ package io.evenkeel.internal.format.json;
 import io.evenkeel.internal.format.json.ValueReader.OfList;
 import io.evenkeel.internal.format.json.ValueReader.OfRow;
 import io.evenkeel.internal.format.json.ValueReader.OfScalar;
+import io.evenkeel.internal.format.scan.CollectionWriter;
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.ListWriter;
 import io.evenkeel.internal.format.scan.Quoting;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.TextColumnParser;
@@ -96,7 +96,7 @@ final class FieldColumn {
         this.parser = InferredValue.unchecked(source.reader()) instanceof OfScalar scalar && !source.isConverted()
                 ? parser(scalar)
                 : null;
-        ListWriter list = column.list();
+        CollectionWriter list = column.list();
         Source inner = new Source(source.record(), source.component(), true, source.field() + "[0]", null);
         this.elements = list == null
                 ? null
@@ -256,7 +256,7 @@ final class FieldColumn {
         }
     }
 
-    private int readLists(FieldColumn child, ListWriter list, LinesAhead lines, int at, int count) {
+    private int readLists(FieldColumn child, CollectionWriter list, LinesAhead lines, int at, int count) {
         int rows = before(count, '[');
         int valid = child.readElements(this, lines, rows, list.size());
         for (int row = 0; row < rows; row++) {

@@ -27,7 +27,7 @@ public final class ComponentWriter {
     private final BitSet columns;
     private final VectorWriter[] writers;
     private final List<ComponentWriter> properties;
-    private final @Nullable ListWriter list;
+    private final @Nullable CollectionWriter list;
     private final RowForm.@Nullable Logical logical;
 
     /** The writer of the only column of values, of the last one of a logical type, or of the flag of a nested row. */
@@ -57,7 +57,7 @@ public final class ComponentWriter {
         Class<?> type = present.valueType();
         this.kind = type.isPrimitive() ? PrimitiveKind.of(type) : null;
         this.isString = type == String.class;
-        this.list = layout.elements() == null ? null : new ListWriter(this, layout.elements(), isMap());
+        this.list = layout.elements() == null ? null : new CollectionWriter(this, layout.elements(), isMap());
         this.vectors = form.columns().stream()
                 .mapToObj(number -> writers[number].vector())
                 .toArray(Vector[]::new);
@@ -74,12 +74,12 @@ public final class ComponentWriter {
     }
 
     /** Returns the writer of a list's child vectors, or null if it has none. Lists may also be {@linkplain #set set} as objects. */
-    public @Nullable ListWriter list() {
+    public @Nullable CollectionWriter list() {
         return isMap() ? null : list;
     }
 
     /** Does the same for the entries of a map. */
-    public @Nullable ListWriter entries() {
+    public @Nullable CollectionWriter entries() {
         return isMap() ? list : null;
     }
 

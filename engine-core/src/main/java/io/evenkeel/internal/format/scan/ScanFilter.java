@@ -97,7 +97,7 @@ public final class ScanFilter {
         RecordLoops rows = target.loops();
         return rows.reads().isPure(function)
                 && (!rows.form()
-                                .hasScannedList(Objects.requireNonNullElseGet(
+                                .hasScannedCollection(Objects.requireNonNullElseGet(
                                         rows.reads().components(function), rows.form()::columns))
                         || LambdaAnalyzer.isPure(function));
     }

@@ -23,7 +23,7 @@ public final class ScannedColumns {
                 Object value = Objects.requireNonNull(layout.properties().get(i).component())
                         .valueOf(rows.get(row));
                 ComponentWriter column = vectors.root().property(i);
-                ListWriter list = value instanceof Map ? column.entries() : column.list();
+                CollectionWriter list = value instanceof Map ? column.entries() : column.list();
                 Object stored = value instanceof Map<?, ?> map
                         ? map.entrySet().stream()
                                 .map(entry -> new Pair<>(entry.getKey(), entry.getValue()))

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /** Lists are offsets into child vectors, from which their objects are created on demand. */
 @SuppressWarnings("NullAway") // lists and elements may be null
-class ListWriterTest {
+class CollectionWriterTest {
     record Item(String name, int count) {}
 
     record Order(List<Item> items) {}
 
     @Test
     void listsOfChildVectorsMixWithObjectsOverManyBatches() {
-        Seeds.each("ListWriterTest", 5, seed -> {
+        Seeds.each("CollectionWriterTest", 5, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             ScanBatch batch = ScanBatch.of(Order.class).orElseThrow();
             for (int round = 0; round < 3; round++) {
@@ -49,7 +49,7 @@ class ListWriterTest {
             batch.add(order);
             return;
         }
-        ListWriter list = batch.column(0).list();
+        CollectionWriter list = batch.column(0).list();
         int end = list.size();
         for (Item item : order.items()) {
             list.elements().set(end++, item);

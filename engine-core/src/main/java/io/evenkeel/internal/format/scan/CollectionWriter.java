@@ -15,14 +15,14 @@ import java.util.List;
  * Writes a column of lists or maps as offsets into child vectors. A reader writes the elements of many lists to the child, column by column,
  * and then ends each list. A list object is created only if a function or an operator asks for it. Confined to one thread.
  */
-public final class ListWriter implements ListElements {
+public final class CollectionWriter implements ListElements {
     private final ComponentWriter column;
     private final ScanVectors child;
     private final ChildValues reader;
     private int size;
 
     /** @param isMap whether the lists are the entries of maps */
-    ListWriter(ComponentWriter column, ScanLayout elements, boolean isMap) {
+    CollectionWriter(ComponentWriter column, ScanLayout elements, boolean isMap) {
         this.reader = isMap ? new MapEntries(this) : this;
         this.column = column;
         this.child = new ScanVectors(elements);
@@ -67,7 +67,7 @@ public final class ListWriter implements ListElements {
      * @param lists is overwritten on success
      * @return false if one of them is an object
      */
-    boolean copy(ListWriter source, Vector lists, int count, int at) {
+    boolean copy(CollectionWriter source, Vector lists, int count, int at) {
         Dictionary offsets = lists.dictionary();
         long[] ids = lists.words(count);
         int[] positions = offsets.elementPositions(ids, count);
