@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
@@ -53,6 +54,7 @@ final class RowWiseReasons {
     private List<String> lines(List<PlanNode> nodes) {
         Map<PlanNode, String> lines = new LinkedHashMap<>();
         ScannedBeans beans = new ScannedBeans(nodes, node -> false);
+        ScannedBeans joined = ScannedBeans.throughBroadcastJoins(nodes);
         List<Class<?>> classes = beans.classes();
         InputShape unknown = classes.isEmpty() ? null : new BeansInColumns(classes);
         for (PlanNode node : nodes) {
@@ -61,7 +63,9 @@ final class RowWiseReasons {
                 InputShape form = beans.formOf(input);
                 inputs.add(WindowOutput.orElse(input, form != null ? form : unknown));
             }
-            reason(node, inputs).ifPresent(reason -> lines.put(node, node.callSite() + ": " + reason));
+            reason(node, inputs)
+                    .filter(reason -> !isVectorized(node, joined))
+                    .ifPresent(reason -> lines.put(node, node.callSite() + ": " + reason));
             removeCollapsed(
                     node,
                     lines.keySet(),
@@ -69,6 +73,12 @@ final class RowWiseReasons {
                             Optional.<InputShape>ofNullable(beans.formOf(input)).orElse(unknown));
         }
         return List.copyOf(lines.values());
+    }
+
+    /** Returns whether a node has one input with a known form, on which it needs no single rows. */
+    private boolean isVectorized(PlanNode node, ScannedBeans forms) {
+        RowForm input = node.inputs().size() == 1 ? forms.formOf(node.inputs().get(0)) : null;
+        return input != null && reason(node, Collections.singletonList(input)).isEmpty();
     }
 
     /**

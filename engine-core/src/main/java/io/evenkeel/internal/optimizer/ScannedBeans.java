@@ -45,12 +45,25 @@ final class ScannedBeans {
      * @param isPersisted the beans of a persisted dataset are not new: jobs share them, and may change them
      */
     ScannedBeans(List<PlanNode> nodes, Predicate<PlanNode> isPersisted) {
+        this(nodes, isPersisted, false);
+    }
+
+    private ScannedBeans(List<PlanNode> nodes, Predicate<PlanNode> isPersisted, boolean followsJoins) {
         for (PlanNode node : nodes) {
             derive(node)
+                    .or(() -> followsJoins ? joined(node) : Optional.empty())
                     .filter(form -> (form.beans().findAny().isPresent() || form.hasScannedCollection(form.columns()))
                             && !isPersisted.test(node))
                     .ifPresent(form -> forms.put(node, form));
         }
+    }
+
+    /**
+     * Returns forms that also follow the probe side of a broadcast join, whose columns a task passes on. They tell what is
+     * vectorised, but prove no purity: the output rows of one probe row may share its beans.
+     */
+    static ScannedBeans throughBroadcastJoins(List<PlanNode> nodes) {
+        return new ScannedBeans(nodes, node -> false, true);
     }
 
     /** Returns whether all functions of a plan are proven pure. */
@@ -93,6 +106,12 @@ final class ScannedBeans {
         }
         boolean keepsRows = pipe.operator() instanceof FilterOperator || pipe.operator() instanceof NameOperator;
         return Optional.ofNullable(input).filter(form -> keepsRows && hasPureFunctions(pipe));
+    }
+
+    private Optional<RowForm> joined(PlanNode node) {
+        return node instanceof PipeNode pipe
+                ? Optional.ofNullable(forms.get(pipe.input())).flatMap(pipe.operator()::joinedForm)
+                : Optional.empty();
     }
 
     /** Returns whether a form has no column of objects, in which further beans could be. */

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.operator;
 
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
@@ -61,6 +62,11 @@ public interface Operator<I, O> extends Serializable {
     /** Returns whether the operator has its own code for column batches; {@code explain()} reports those that do not. */
     default boolean acceptsBatches() {
         return false;
+    }
+
+    /** Returns the form of its output for {@code explain()}, if it is a join that passes on the columns of its input. */
+    default Optional<RowForm> joinedForm(RowForm input) {
+        return Optional.empty();
     }
 
     /** Returns the function through which it reads its input rows, if it reads them in no other way. */
