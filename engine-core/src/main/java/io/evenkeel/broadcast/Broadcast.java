@@ -69,6 +69,13 @@ public final class Broadcast<T> implements Serializable {
         this.driver = new DriverSide<>(value, control, new AtomicReference<>());
     }
 
+    private Broadcast(Broadcast<T> original) {
+        this.id = original.id;
+        this.createdAt = original.createdAt;
+        this.valueClass = original.valueClass;
+        this.driver = null;
+    }
+
     /** Returns the id, which is unique within the session. */
     public int id() {
         return id.value();
@@ -77,6 +84,11 @@ public final class Broadcast<T> implements Serializable {
     /** Returns the id that is unique across sessions. */
     public BroadcastId identity() {
         return id;
+    }
+
+    /** Returns a handle without the value, as deserialization does. The engine calls this in a task. */
+    public Broadcast<T> detached() {
+        return new Broadcast<>(this);
     }
 
     /** Sets the reader that provides the executor's copy. The engine calls this in a task. */

@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.task.ImmutableGraph;
 import java.io.IOException;
 import java.util.Comparator;
 
@@ -18,7 +19,9 @@ record CheckedComparator<T>(Comparator<? super T> order) implements Serializable
     static <T> CheckedComparator<T> of(CallSite site, Comparator<? super T> order) {
         CheckedComparator<T> given = new CheckedComparator<>(order);
         try {
-            long unused = SerializedSize.of(given);
+            if (ImmutableGraph.of(given).isEmpty()) {
+                long unused = SerializedSize.of(given);
+            }
             return given;
         } catch (IOException | RuntimeException e) {
             throw new EngineException(

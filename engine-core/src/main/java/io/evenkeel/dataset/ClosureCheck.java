@@ -3,6 +3,7 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.task.ImmutableGraph;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.Locale;
@@ -33,12 +34,12 @@ final class ClosureCheck {
     /**
      * Checks an object composed of functions that were already checked.
      *
-     * @return its serialized size in bytes
+     * @return its serialized size in bytes, or 0 if it is proven to be small
      * @throws EngineException as {@link #check} does
      */
     static long require(Serializable function, CallSite site) {
         try {
-            return SerializedSize.of(function);
+            return ImmutableGraph.of(function).isPresent() ? 0 : SerializedSize.of(function);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             String path = CapturedPath.toUnserializable(function);
             throw new EngineException(

@@ -102,7 +102,7 @@ final class PackageTable {
         "exec.merge: exec.project spill vector operator exec.operator memory codec " + BASE,
         "exec.result: format.file memory codec " + BASE,
         "straggler: plan lambda operator exec.operator exec.aggregate memory codec config " + BASE,
-        "task: straggler  exec.window exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda optimizer.rule spill hash vector exec.project codegen broadcast exec.broadcast plan.adapt plan operator exec.operator shuffle.sketch exec.aggregate shuffle.read shuffle.format shuffle sort cache"
+        "task: aggregate straggler exec.window exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda optimizer.rule spill hash vector exec.project codegen broadcast exec.broadcast plan.adapt plan operator exec.operator shuffle.sketch exec.aggregate shuffle.read shuffle.format shuffle sort cache"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: config codec format.scan exec.window optimizer.rule lambda plan checkpoint file format.file packing format.compression operator exec.operator exec.aggregate exec.project codegen storage "

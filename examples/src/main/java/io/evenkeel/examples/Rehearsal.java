@@ -8,6 +8,7 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,9 @@ public final class Rehearsal {
                 .values()
                 .summarize(Aggregators.sumDouble(Pair::right));
         amounts.groupByKey().map(group -> group.value().iterator().next()).count();
-        session.range(0, ROWS).repartition(2).sortBy(number -> -number).count();
+        // A function that captures an accumulator is serialized, unlike the others.
+        LongAccumulator sum = session.longAccumulator("sum");
+        session.range(0, ROWS).repartition(2).sortBy(number -> -number).foreach(number -> sum.add(number));
         if (Rehearsal.class.getResource("/org/apache/parquet/hadoop/ParquetFileWriter.class") != null) {
             String files = directory.resolve("parquet").toString();
             ParquetFiles.write(sales, files).saveRecords(Sale.class);

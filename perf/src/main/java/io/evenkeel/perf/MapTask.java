@@ -46,6 +46,7 @@ import io.evenkeel.internal.task.StageProgram;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.internal.task.TaskRun;
 import io.evenkeel.perf.workload.GeneratedRows;
 import java.io.IOException;
@@ -168,7 +169,14 @@ final class MapTask implements AutoCloseable {
         TaskAttemptId attempt =
                 new TaskAttemptId(new StageId(0), new StageAttempt(0), new PartitionIndex(0), new AttemptNumber(0));
         byte[] split = JavaBytes.write(Objects.requireNonNull(source.split(0)));
-        return new TaskDescription(new JobId(0), attempt, program, () -> split, null, Map.of(), 0);
+        return new TaskDescription(
+                new JobId(0),
+                attempt,
+                TaskPayload.ofBytes(program),
+                () -> TaskPayload.ofBytes(split),
+                null,
+                Map.of(),
+                0);
     }
 
     /** Runs the task, deletes its output, and returns the number of bytes written. */

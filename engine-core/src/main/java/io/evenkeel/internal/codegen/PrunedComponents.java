@@ -2,6 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.lambda.ComponentSelection;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -17,7 +18,7 @@ import org.objectweb.asm.Type;
  * @param read the components that are read
  */
 public record PrunedComponents(String record, BitSet read)
-        implements SerializableFunction<Object, Object>, ComponentSelection {
+        implements SerializableFunction<Object, Object>, ComponentSelection, Shareable {
 
     /** Copies the set. */
     public PrunedComponents {

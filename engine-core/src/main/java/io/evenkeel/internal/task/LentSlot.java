@@ -110,7 +110,7 @@ public final class LentSlot implements RemoteSlots.Slot, SubtaskRun.Parent {
     /** Stateless functions read no broadcast values. */
     @Override
     public OpenedProgram copyOfProgram() {
-        return new OpenedProgram(work.program(), services.loader(), (id, createdAt) -> {
+        return new OpenedProgram(TaskPayload.ofBytes(work.program()), services.loader(), (id, createdAt) -> {
             throw new IllegalStateException("a subtask reads the broadcast created at " + createdAt);
         });
     }

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A stage's program as deserialized by a task, with private copies of everything that its functions capture.
+ * A stage's program as opened by a task, with private copies of the mutable objects that its functions capture.
  *
  * <p>A later task can reuse it if no function can observe that: if it consists only of records, enums, lambdas,
  * immutable values and resettable accumulators. A function's changes to captured objects stay within its task.
  */
 final class OpenedProgram {
 
-    private final byte[] bytes;
+    private final TaskPayload payload;
     private final List<Accumulator> accumulators = new ArrayList<>();
     private final List<Object> functions = new ArrayList<>();
     private final boolean comparesIdentity;
@@ -27,10 +27,10 @@ final class OpenedProgram {
     private boolean hasState;
 
     /** Reads a program; its accumulators start empty, and its broadcasts are read for this task. */
-    OpenedProgram(byte[] bytes, ClassLoader loader, BroadcastLookup broadcasts) {
-        this.bytes = bytes;
+    OpenedProgram(TaskPayload payload, ClassLoader loader, BroadcastLookup broadcasts) {
+        this.payload = payload;
         this.broadcasts = broadcasts;
-        this.program = (StageProgram) JavaBytes.read(bytes, loader, this::see);
+        this.program = (StageProgram) payload.open(loader, this::see);
         this.comparesIdentity = functions.stream().anyMatch(IdentityComparisons::areIn);
     }
 
@@ -56,7 +56,7 @@ final class OpenedProgram {
     }
 
     byte[] bytes() {
-        return bytes;
+        return payload.bytes();
     }
 
     StageProgram program() {
@@ -73,9 +73,9 @@ final class OpenedProgram {
         return accumulators;
     }
 
-    /** Returns whether it was deserialized from this same array instance. */
-    boolean isOf(byte[] other) {
-        return bytes == other;
+    /** Returns whether it was opened from this payload. */
+    boolean isOf(TaskPayload other) {
+        return payload.isSameAs(other);
     }
 
     /**
@@ -83,7 +83,7 @@ final class OpenedProgram {
      * any other array is mutable state.
      */
     boolean isReusable() {
-        return !hasState && arrays == lambdas;
+        return !hasState && (payload.isShared() || arrays == lambdas);
     }
 
     /** Resets it to its freshly deserialized state; returns false if that is impossible. */

@@ -23,19 +23,19 @@ public final class SparePrograms {
     @GuardedBy("this")
     private final Deque<WeakReference<OpenedProgram>> spares = new ArrayDeque<>();
 
-    /** Returns a program equivalent to one freshly deserialized from these bytes. */
-    OpenedProgram open(byte[] bytes, ClassLoader loader, BroadcastLookup broadcasts) {
-        OpenedProgram spare = take(bytes);
-        return spare != null && spare.startAgain() ? spare : new OpenedProgram(bytes, loader, broadcasts);
+    /** Returns a program equivalent to one freshly opened from this payload. */
+    OpenedProgram open(TaskPayload payload, ClassLoader loader, BroadcastLookup broadcasts) {
+        OpenedProgram spare = take(payload);
+        return spare != null && spare.startAgain() ? spare : new OpenedProgram(payload, loader, broadcasts);
     }
 
-    private synchronized @Nullable OpenedProgram take(byte[] bytes) {
+    private synchronized @Nullable OpenedProgram take(TaskPayload payload) {
         for (Iterator<WeakReference<OpenedProgram>> all = spares.iterator(); all.hasNext(); ) {
             OpenedProgram spare = all.next().get();
-            if (spare == null || spare.isOf(bytes)) {
+            if (spare == null || spare.isOf(payload)) {
                 all.remove();
             }
-            if (spare != null && spare.isOf(bytes)) {
+            if (spare != null && spare.isOf(payload)) {
                 return spare;
             }
         }

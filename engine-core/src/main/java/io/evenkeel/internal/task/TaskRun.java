@@ -89,12 +89,13 @@ public final class TaskRun implements TaskContext, MemoryAccounts, RoutingChecks
         this.lastRow = new LastRow(services.columnRules());
     }
 
-    /**
-     * Warms up what is slow in a JVM's first task: the detection of timers, and the deserialization of nested records,
-     * which programs consist of. An executor runs this on a separate thread while the driver is still planning.
-     */
+    /** Detects the timers, which is slow in a JVM's first task. An executor does this while the driver is still planning. */
     public static void getReady() {
         new TaskMeter().runs();
+    }
+
+    /** Warms up the deserialization of nested records, which every program from another process needs. */
+    public static void getReadyToDeserialize() {
         TaskAttemptId records =
                 new TaskAttemptId(new StageId(0), new StageAttempt(0), new PartitionIndex(0), new AttemptNumber(0));
         JavaBytes.read(JavaBytes.write(records), TaskRun.class.getClassLoader());
@@ -183,8 +184,8 @@ public final class TaskRun implements TaskContext, MemoryAccounts, RoutingChecks
     }
 
     private @Nullable Serializable split() {
-        byte[] split = description.split().get();
-        return split == null ? null : (Serializable) JavaBytes.read(split, services.loader());
+        TaskPayload split = description.split().get();
+        return split == null ? null : (Serializable) split.open(services.loader(), part -> {});
     }
 
     private TaskOutcome mapped(

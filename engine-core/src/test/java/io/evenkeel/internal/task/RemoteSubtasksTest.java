@@ -248,7 +248,7 @@ final class RemoteSubtasksTest {
 
         @Override
         public OpenedProgram copyOfProgram() {
-            return new OpenedProgram(program, own.loader(), (id, createdAt) -> {
+            return new OpenedProgram(TaskPayload.ofBytes(program), own.loader(), (id, createdAt) -> {
                 throw new IllegalStateException("there are no broadcasts");
             });
         }

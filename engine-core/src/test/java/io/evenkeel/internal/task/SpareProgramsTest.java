@@ -52,7 +52,7 @@ final class SpareProgramsTest {
     }
 
     private OpenedProgram open(byte[] bytes) {
-        return spares.open(bytes, SpareProgramsTest.class.getClassLoader(), NO_BROADCASTS);
+        return spares.open(TaskPayload.ofBytes(bytes), SpareProgramsTest.class.getClassLoader(), NO_BROADCASTS);
     }
 
     static List<Serializable> unchanging() {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FilePiece;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A source of Parquet files. A partition is one or more row groups, sized by the columns that are read. The files are
  * listed and their schemas checked when the source is created. Immutable; the splits stay on the driver.
  */
-public final class ParquetSource<R> implements FileSource<R> {
+public final class ParquetSource<R> implements FileSource<R>, Shareable {
 
     /** Fewer rows are read before dividing them pays. */
     private static final long MIN_DIVIDED_ROWS = 1 << 18;

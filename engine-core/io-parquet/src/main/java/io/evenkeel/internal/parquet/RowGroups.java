@@ -1,7 +1,7 @@
 package io.evenkeel.internal.parquet;
 
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.format.file.FilePiece;
-import java.io.Serializable;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ record RowGroups(
         int end,
         long rows,
         @Nullable RowShape<?> shape,
-        BitSet deleted) implements Serializable {
+        BitSet deleted) implements Shareable {
 
     RowGroups(FilePiece file, int first, int end, long rows) {
         this(file, first, end, rows, null, new BitSet(0));

@@ -22,7 +22,8 @@ public final class DistinctCount {
 
     /** Returns the function that moves the states in a pair to their places in a longer array. The other places are null. */
     public static SerializableFunction<Pair<Object, Object[]>, Pair<Object, Object[]>> placing(
-            List<Integer> places, int length) {
+            List<Integer> given, int length) {
+        List<Integer> places = List.copyOf(given);
         return group -> {
             Object[] all = new Object[length];
             for (int i = 0; i < places.size(); i++) {

@@ -11,6 +11,10 @@ record PartitionIndependent<T, R>(
         PartitionAction<T, R> action, @Nullable List<SerializableFunction<Object, Object>> readers)
         implements PartitionAction<T, R> {
 
+    PartitionIndependent {
+        readers = readers == null ? null : List.copyOf(readers);
+    }
+
     @Override
     public R run(Records<T> rows, TaskContext context) throws Exception {
         return action.run(rows, context);

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.csv;
 
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.BadRows;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * inside quotes: before the first job, {@link #scan} scans the pieces of split files in parallel, and {@link #settle}
  * derives the parser state at each boundary. Thread-safe; the splits stay at the driver.
  */
-public final class CsvFileSource<R> implements FileSource<R> {
+public final class CsvFileSource<R> implements FileSource<R>, Shareable {
 
     private final String input;
     private final CsvOptions options;

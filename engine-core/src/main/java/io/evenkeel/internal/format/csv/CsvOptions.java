@@ -3,12 +3,12 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.format.file.HeapLimit;
 import io.evenkeel.internal.format.text.TextOptions;
 import io.evenkeel.internal.format.text.TextSettings;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.ValueSpelling;
-import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The explicit options of one CSV input; unset ones are detected for each file. Immutable. */
-public final class CsvOptions implements Serializable {
+public final class CsvOptions implements Shareable {
 
     private static final long serialVersionUID = 1;
 
@@ -29,7 +29,7 @@ public final class CsvOptions implements Serializable {
     }
 
     /** The option values, null if unset. Written only before it is wrapped in options. */
-    private static final class Said implements Serializable {
+    private static final class Said implements Shareable {
 
         private static final long serialVersionUID = 1;
 

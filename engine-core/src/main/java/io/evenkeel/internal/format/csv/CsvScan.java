@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.csv;
 
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.ByteFeed;
 import io.evenkeel.internal.format.file.FilePiece;
@@ -16,7 +17,7 @@ import java.util.List;
  * A scan of the pieces of split files, which determines whether a boundary is inside quotes. It has a partition for
  * each piece but the last of its file, with one row. Immutable.
  */
-final class CsvScan implements RowSource<PieceScan> {
+final class CsvScan implements RowSource<PieceScan>, Shareable {
 
     private static final int BUFFER_BYTES = 1 << 17;
 

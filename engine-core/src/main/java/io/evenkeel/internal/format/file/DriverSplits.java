@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.file;
 
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.format.compression.StoredFile;
 import java.io.Serializable;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The splits of a source. They stay at the driver, and travel one by one with the tasks: only their number travels with
  * the source. Immutable.
  */
-public final class DriverSplits<S extends Serializable> implements Serializable {
+public final class DriverSplits<S extends Serializable> implements Shareable {
 
     private final String source;
     private final int count;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.DriverSplits;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The objects of JSON Lines files or JSON documents; blank lines are skipped. As for text, the input is fixed when the
  * source is created. Immutable; the splits stay on the driver.
  */
-public final class JsonFileSource<R> implements FileSource<R> {
+public final class JsonFileSource<R> implements FileSource<R>, Shareable {
 
     private static final int BUFFER_BYTES = 1 << 17;
 

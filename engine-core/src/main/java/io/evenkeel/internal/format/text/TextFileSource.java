@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.text;
 
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.DriverSplits;
 import io.evenkeel.internal.format.file.FileSource;
@@ -16,7 +17,7 @@ import java.util.Optional;
  *
  * <p>Immutable. The splits stay at the driver: they travel one by one, with the tasks.
  */
-public final class TextFileSource implements FileSource<String> {
+public final class TextFileSource implements FileSource<String>, Shareable {
 
     private static final int BUFFER_BYTES = 1 << 17;
 

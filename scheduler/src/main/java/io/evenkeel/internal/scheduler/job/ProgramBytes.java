@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.job;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.StageProgram;
 import io.evenkeel.internal.task.Step;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.stats.Accumulator;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A stage's program, serialised. One that unites many inputs is split into parts, each for neighbouring partitions, so
+ * A stage's program, ready for its tasks. One that unites many inputs is split into parts, each for neighbouring partitions, so
  * that tasks do not all read the steps of all inputs. Immutable.
  */
 final class ProgramBytes {
@@ -23,7 +24,7 @@ final class ProgramBytes {
     private static final long MOST_BYTES = 32 << 20;
 
     private final int partitions;
-    private final List<byte[]> parts = new ArrayList<>();
+    private final List<TaskPayload> parts = new ArrayList<>();
     private final List<Accumulator> accumulators = new ArrayList<>();
 
     /** @param partitions how many the stage has */
@@ -37,11 +38,13 @@ final class ProgramBytes {
         }
         for (int part = 0; part < count; part++) {
             StageProgram some = count == 1 ? program : program.part(first(part, count), first(part + 1, count));
-            parts.add(JavaBytes.writeProgram(some, loader, accumulator -> {
-                if (known.add(accumulator)) {
-                    accumulators.add(accumulator);
-                }
-            }));
+            parts.add(TaskPayload.of(
+                    some,
+                    () -> JavaBytes.writeProgram(some, loader, accumulator -> {
+                        if (known.add(accumulator)) {
+                            accumulators.add(accumulator);
+                        }
+                    })));
         }
     }
 
@@ -57,8 +60,8 @@ final class ProgramBytes {
         return (int) (((long) part * partitions + count - 1) / count);
     }
 
-    /** Returns the program for the task of a partition; one array for all that read the same. */
-    byte[] of(int partition) {
+    /** Returns the program for the task of a partition; one payload for all that read the same. */
+    TaskPayload of(int partition) {
         return parts.get((int) ((long) partition * parts.size() / partitions));
     }
 

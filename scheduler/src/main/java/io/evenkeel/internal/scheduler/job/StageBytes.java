@@ -13,6 +13,7 @@ import io.evenkeel.internal.task.StageProgram;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskInput;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.stats.Accumulator;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The programs of stages that may still run, each serialised once. Thread-safe: one lock.
+ * The programs of stages that may still run, each serialised at most once. Thread-safe: one lock.
  */
 public final class StageBytes {
 
@@ -63,8 +64,8 @@ public final class StageBytes {
         entries.remove(id);
     }
 
-    /** Returns the serialised program for the task of one partition, as it was planned. */
-    public byte[] program(StageId id, int partition) {
+    /** Returns the program for the task of one partition, as it was planned. */
+    public TaskPayload program(StageId id, int partition) {
         return entry(id).bytes().of(partition);
     }
 
@@ -83,15 +84,15 @@ public final class StageBytes {
         return entry(id).name();
     }
 
-    /** Returns a lazy supplier of one partition's serialised split, which is null if it reads shuffles only. */
-    public Supplier<byte @Nullable []> split(StageId id, int partition) {
+    /** Returns a lazy supplier of one partition's split, which is null if it reads shuffles only. */
+    public Supplier<@Nullable TaskPayload> split(StageId id, int partition) {
         StageProgram program = entry(id).program();
         if (program.steps().stream().noneMatch(step -> step instanceof Step.SourceStep)) {
             return TaskDescription.NO_SPLIT;
         }
         return () -> {
             Serializable split = program.split(partition);
-            return split == null ? null : JavaBytes.write(split);
+            return split == null ? null : TaskPayload.of(split, () -> JavaBytes.write(split));
         };
     }
 

@@ -90,6 +90,11 @@ public final class InProcessExecutor implements ExecutorHandle {
         threads.execute(TaskRun::getReady);
     }
 
+    /** Prepares for tasks from another process, on a separate thread. */
+    public void expectSerializedTasks() {
+        threads.execute(TaskRun::getReadyToDeserialize);
+    }
+
     @Override
     public ExecutorId id() {
         return services.executor();

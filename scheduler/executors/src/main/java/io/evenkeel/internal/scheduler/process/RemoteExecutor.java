@@ -17,6 +17,7 @@ import io.evenkeel.internal.scheduler.driver.FailedAttempt;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.stats.TaskMetrics;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -263,7 +264,8 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         }
         runner.askProgram(() -> {
             try {
-                send(description, description.split().get());
+                TaskPayload split = description.split().get();
+                send(description, split == null ? null : split.bytes());
             } catch (RuntimeException e) {
                 refuse(attempt, e);
             } catch (Error e) { // a job waits for the task
@@ -277,15 +279,16 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         if (!unsent.remove(description.attempt())) {
             return; // cancelled meanwhile
         }
-        boolean isNewProgram = sent.isNew(description.program());
-        int program = sent.number(description.program());
+        byte[] programBytes = description.program().bytes();
+        boolean isNewProgram = sent.isNew(programBytes);
+        int program = sent.number(programBytes);
         boolean areNewInputs = sent.isNew(description.inputs());
         int inputs = sent.number(description.inputs());
         tell(new ToExecutor.RunTask(
                 description.job(),
                 description.attempt(),
                 program,
-                isNewProgram ? description.program() : null,
+                isNewProgram ? programBytes : null,
                 split,
                 description.slice(),
                 inputs,

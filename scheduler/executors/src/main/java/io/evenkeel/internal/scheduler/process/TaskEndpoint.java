@@ -20,6 +20,7 @@ import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.stats.TaskMetrics;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,7 @@ final class TaskEndpoint implements Endpoint {
                 this::report,
                 new InterruptTimer(),
                 configuration.get(SchedulingSettings.CANCEL_TIMEOUT));
+        executor.expectSerializedTasks();
     }
 
     long memoryBytes() {
@@ -154,7 +156,13 @@ final class TaskEndpoint implements Endpoint {
                 (Map<ShuffleId, List<MapStatus>>) Objects.requireNonNull(shared.get(run.inputs()));
         running.put(run.attempt(), System.nanoTime());
         executor.launch(new TaskDescription(
-                run.job(), run.attempt(), program, run::split, run.slice(), inputs, run.stackBytes()));
+                run.job(),
+                run.attempt(),
+                TaskPayload.ofBytes(program),
+                TaskPayload.ofSplit(run.split()),
+                run.slice(),
+                inputs,
+                run.stackBytes()));
     }
 
     /** Sends the end of an attempt, on the thread that ran it. */

@@ -155,8 +155,8 @@ record StageRdds(
 
         private void add(PartitionIndex task, @Nullable TaskReadSpec slice) {
             int planned = slice == null ? task.value() : slice.partition();
-            int program =
-                    programNumbers.computeIfAbsent(stages.program(stage.spec().id(), planned), bytes -> {
+            int program = programNumbers.computeIfAbsent(
+                    stages.program(stage.spec().id(), planned).bytes(), bytes -> {
                         programs.add(bytes);
                         return programs.size() - 1;
                     });

@@ -15,6 +15,7 @@ import io.evenkeel.internal.shuffle.read.ChunkReader;
 import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
+import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.internal.task.TaskRun;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
@@ -90,8 +91,8 @@ final class TaskAttempt {
         TaskDescription description = new TaskDescription(
                 stage.job(),
                 id,
-                stage.programs()[partition.program()],
-                partition::split,
+                TaskPayload.ofBytes(stage.programs()[partition.program()]),
+                TaskPayload.ofSplit(partition.split()),
                 partition.slice(),
                 statuses,
                 0);
