@@ -8,7 +8,6 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
-import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,10 +67,13 @@ public final class Rehearsal {
                 .values()
                 .summarize(Aggregators.sumDouble(Pair::right));
         amounts.groupByKey().map(group -> group.value().iterator().next()).count();
-        // A function that captures an accumulator is serialized, unlike the others.
-        LongAccumulator sum = session.longAccumulator("sum");
-        session.range(0, ROWS).repartition(2).sortBy(number -> -number).foreach(number -> sum.add(number));
-        if (Rehearsal.class.getResource("/org/apache/parquet/hadoop/ParquetFileWriter.class") != null) {
+        // A function that captures a mutable object is serialized, unlike the others.
+        long[] factors = {-1};
+        session.range(0, ROWS)
+                .repartition(2)
+                .sortBy(number -> factors[0] * number)
+                .count();
+        if (Rehearsal.class.getResource("/org/apache/parquet/hadoop/ParquetFileReader.class") != null) {
             String files = directory.resolve("parquet").toString();
             ParquetFiles.write(sales, files).saveRecords(Sale.class);
             ParquetFiles.read(session, files).records(Sale.class).top(1, Sale::amount);

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The classes of a function's application: those in its jar or directory, or of its organisation. Stateless. */
-final class ApplicationClasses {
+public final class ApplicationClasses {
     private static final int MAX_HELD_OBJECTS = 64;
 
     private ApplicationClasses() {}
@@ -64,7 +64,8 @@ final class ApplicationClasses {
                 && (haveOneSource(type, function) || organisation(type).equals(organisation(function)));
     }
 
-    static boolean isEngineOrJdk(Class<?> type) {
+    /** Returns whether a class belongs to the JDK or to the core of the engine. */
+    public static boolean isEngineOrJdk(Class<?> type) {
         return ClassFiles.isJdk(type)
                 || (type.getName().startsWith("io.evenkeel.") && haveOneSource(type, ApplicationClasses.class));
     }

@@ -3,7 +3,9 @@ package io.evenkeel.internal.task;
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.Shareable;
+import io.evenkeel.internal.lambda.ApplicationClasses;
 import io.evenkeel.internal.lambda.FunctionUse;
 import io.evenkeel.internal.lambda.IdentityComparisons;
 import io.evenkeel.internal.lambda.SerializedLambdas;
@@ -14,7 +16,6 @@ import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * A small object graph that is proven to be serializable and deeply immutable. The tasks of this JVM can share it, which spares
  * a short job the warm-up of Java serialization. Immutable.
  *
- * <p>It consists of values, enums, classes, {@code List.of} and its like, lambdas, records without serialization hooks, aggregators and
+ * <p>It consists of values, enums, classes, {@code List.of} and its like, lambdas, records without serialization hooks or constructor code, aggregators and
  * {@link Shareable} objects. The engine's own records may also hold a {@link Broadcast}, which belongs to one task: each task
  * gets a copy of the handle and of the records and lists on the way to it. A {@link FunctionUse} is unwrapped in the same way. The proof runs no code of the application.
  */
@@ -50,8 +51,8 @@ public final class ImmutableGraph {
         protected Optional<List<Field>> computeValue(Class<?> type) {
             try {
                 return fieldsOf(type);
-            } catch (NoSuchFieldException | InaccessibleObjectException | LinkageError e) {
-                return Optional.empty();
+            } catch (NoSuchFieldException | RuntimeException | LinkageError e) {
+                return Optional.empty(); // its module is closed, or it names a missing class
             }
         }
     };
@@ -140,7 +141,7 @@ public final class ImmutableGraph {
             parts.removeIf(part -> part instanceof BitSet);
             return visitAll(parts, false, depth);
         }
-        return visitAll(parts, type.isRecord() && type.getName().startsWith("io.evenkeel.internal."), depth);
+        return visitAll(parts, type.isRecord() && isInternal(type), depth);
     }
 
     private Access visitAll(Collection<? extends @Nullable Object> parts, boolean canRebuild, int depth) {
@@ -168,7 +169,7 @@ public final class ImmutableGraph {
 
     private static Optional<List<Field>> fieldsOf(Class<?> type) throws NoSuchFieldException {
         List<Field> fields = new ArrayList<>();
-        if (type.isRecord() && !hasHooks(type)) {
+        if (type.isRecord() && !hasHooks(type) && copiesAreEqual(type)) {
             for (RecordComponent component : type.getRecordComponents()) {
                 fields.add(type.getDeclaredField(component.getName()));
             }
@@ -183,7 +184,17 @@ public final class ImmutableGraph {
         return Optional.of(fields);
     }
 
-    /** Java serialization calls no other method of a record. */
+    /** Deserialization calls the constructor of a record again. Those of the engine only check and copy their arguments. */
+    private static boolean copiesAreEqual(Class<?> record) {
+        return isInternal(record)
+                || ApplicationClasses.isEngineOrJdk(record)
+                || RecordShape.of(record).hasPlainConstructor();
+    }
+
+    private static boolean isInternal(Class<?> type) {
+        return type.getName().startsWith("io.evenkeel.internal.");
+    }
+
     private static boolean hasHooks(Class<?> type) {
         for (Method method : type.getDeclaredMethods()) {
             if (method.getName().equals("writeReplace") || method.getName().equals("readResolve")) {
