@@ -2,15 +2,12 @@ package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.Encoding;
-import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.hadoop.ParquetFileWriter;
 
 /** Collects the compressed pages of one column until its row group is complete. Confined to one thread. */
 final class ChunkWriter {
@@ -20,16 +17,13 @@ final class ChunkWriter {
     static final int PAGE_BYTES = 1 << 20;
 
     private final ValueEncoder values;
-    private final List<Page> pages = new ArrayList<>();
+    private final List<CompressedPage> pages = new ArrayList<>();
     private long finishedBytes;
 
     /** The {@link Levels#entry} of each value or null of the open page. */
     private int[] levels = {};
 
     private int count;
-
-    private record Page(
-            BytesInput compressed, int length, int values, int rows, Statistics<?> statistics, Encoding encoding) {}
 
     ChunkWriter(ValueEncoder values) {
         this.values = values;
@@ -84,34 +78,26 @@ final class ChunkWriter {
         }
         Statistics<?> statistics = Statistics.createStats(column.getPrimitiveType());
         statistics.incrementNumNulls((long) count - values.count());
-        Encoding encoding = values.finishPage(out, statistics);
-        pages.add(new Page(
-                compressor.compress(out.array(), out.position()), out.position(), count, rows, statistics, encoding));
+        boolean usesDictionary = values.finishPage(out, statistics);
+        pages.add(new CompressedPage(
+                compressor.compress(out.array(), out.position()),
+                out.position(),
+                count,
+                rows,
+                statistics,
+                usesDictionary));
         finishedBytes += out.position();
         count = 0;
     }
 
     /** Writes the chunk, and starts the next one. */
-    void writeTo(ParquetFileWriter file, ColumnDescriptor column, PageCompressor compressor) throws IOException {
+    void writeTo(FileAssembler file, ColumnDescriptor column, PageCompressor compressor) throws IOException {
         finishPage(column, compressor);
-        file.startColumn(column, pages.stream().mapToLong(Page::values).sum(), compressor.codec());
         if (values.dictionaryEntries() > 0) {
-            BytesInput entries = compressor.compress(values.dictionary.array(), values.dictionaryBytes());
-            file.writeDictionaryPage(new DictionaryPage(
-                    entries, values.dictionaryBytes(), values.dictionaryEntries(), ValueEncoder.DICTIONARY));
+            ByteBuffer entries = compressor.compress(values.dictionary.array(), values.dictionaryBytes());
+            pages.add(0, CompressedPage.dictionary(entries, values.dictionaryBytes(), values.dictionaryEntries()));
         }
-        for (Page page : pages) {
-            file.writeDataPage(
-                    page.values,
-                    page.length,
-                    page.compressed,
-                    page.statistics,
-                    page.rows,
-                    Encoding.RLE,
-                    Encoding.RLE,
-                    page.encoding);
-        }
-        file.endColumn();
+        file.writeChunk(column, pages);
         pages.clear();
         finishedBytes = 0;
         values.reset();

@@ -4,22 +4,30 @@ import java.util.List;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
-import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Creates column types. Stateless. */
+/** Creates column types without the library's builder, which would initialize the logging system. Stateless. */
 final class Columns {
 
     private Columns() {}
 
-    /** Returns a group with a logical type, such as a list. */
+    static PrimitiveType primitive(
+            Type.Repetition repetition,
+            String name,
+            PrimitiveTypeName physical,
+            int length,
+            @Nullable LogicalTypeAnnotation meaning) {
+        PrimitiveType bare = new PrimitiveType(repetition, physical, length, name);
+        return meaning == null ? bare : bare.withLogicalTypeAnnotation(meaning);
+    }
+
+    /** Returns a struct, a list or a map. */
+    @SuppressWarnings("deprecation") // the only public constructor with an annotation
     static GroupType group(
             Type.Repetition repetition, String name, @Nullable LogicalTypeAnnotation meaning, List<Type> fields) {
-        return Types.buildGroup(repetition)
-                .as(meaning)
-                .addFields(fields.toArray(Type[]::new))
-                .named(name);
+        return new GroupType(repetition, name, meaning == null ? null : meaning.toOriginalType(), fields);
     }
 
     /** Returns the column with the repetition {@code REQUIRED}. */
@@ -32,9 +40,11 @@ final class Columns {
                     column.asGroupType().getFields());
         }
         PrimitiveType single = column.asPrimitiveType();
-        return Types.primitive(single.getPrimitiveTypeName(), Type.Repetition.REQUIRED)
-                .length(single.getTypeLength())
-                .as(single.getLogicalTypeAnnotation())
-                .named(single.getName());
+        return primitive(
+                Type.Repetition.REQUIRED,
+                single.getName(),
+                single.getPrimitiveTypeName(),
+                single.getTypeLength(),
+                single.getLogicalTypeAnnotation());
     }
 }

@@ -30,44 +30,44 @@ import org.apache.parquet.schema.MessageType;
 final class FooterParser {
 
     private static final int TAIL_BYTES = 8;
-    private static final int MAGIC = 'P' | 'A' << 8 | 'R' << 16 | '1' << 24;
+    static final int MAGIC = 'P' | 'A' << 8 | 'R' << 16 | '1' << 24;
 
     /** Fields of FileMetaData in parquet.thrift. */
-    private static final int SCHEMA = 2;
+    static final int SCHEMA = 2;
 
-    private static final int ROW_GROUPS = 4;
-    private static final int METADATA = 5;
-    private static final int CREATED_BY = 6;
+    static final int ROW_GROUPS = 4;
+    static final int METADATA = 5;
+    static final int CREATED_BY = 6;
     private static final int ENCRYPTION = 8;
 
     /** Fields of KeyValue. */
-    private static final int KEY = 1;
+    static final int KEY = 1;
 
-    private static final int VALUE = 2;
+    static final int VALUE = 2;
 
     /** Fields of RowGroup. */
-    private static final int CHUNKS = 1;
+    static final int CHUNKS = 1;
 
-    private static final int ROWS = 3;
+    static final int ROWS = 3;
 
     /** Fields of ColumnChunk. */
     private static final int OTHER_FILE = 1;
 
-    private static final int DETAILS = 3;
+    static final int DETAILS = 3;
 
     /** Fields of ColumnMetaData. */
-    private static final int PATH = 3;
+    static final int PATH = 3;
 
-    private static final int CODEC = 4;
-    private static final int VALUES = 5;
-    private static final int PLAIN_BYTES = 6;
-    private static final int PACKED_BYTES = 7;
-    private static final int FIRST_PAGE = 9;
-    private static final int DICTIONARY_PAGE = 11;
-    private static final int STATISTICS = 12;
+    static final int CODEC = 4;
+    static final int VALUES = 5;
+    static final int PLAIN_BYTES = 6;
+    static final int PACKED_BYTES = 7;
+    static final int FIRST_PAGE = 9;
+    static final int DICTIONARY_PAGE = 11;
+    static final int STATISTICS = 12;
 
     /** Fields of Statistics. */
-    private static final int NULLS = 3;
+    static final int NULLS = 3;
 
     private FooterParser() {}
 

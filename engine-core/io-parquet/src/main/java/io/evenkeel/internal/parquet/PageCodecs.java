@@ -31,7 +31,8 @@ final class PageCodecs implements CompressionCodecFactory {
             public BytesInput compress(BytesInput bytes) throws IOException {
                 return name == CompressionCodecName.UNCOMPRESSED
                         ? bytes
-                        : new PageCompressor(name).compress(all(bytes), Math.toIntExact(bytes.size()));
+                        : BytesInput.from(new PageCompressor(name.getParquetCompressionCodec())
+                                .compress(all(bytes), Math.toIntExact(bytes.size())));
             }
 
             @Override

@@ -6,10 +6,10 @@ import io.evenkeel.internal.memory.BorrowedPages;
 import io.evenkeel.internal.memory.SpareArrays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
-import org.apache.parquet.bytes.BytesInput;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.format.CompressionCodec;
 import org.xerial.snappy.Snappy;
 
 /** Compresses pages, with buffers that all columns of a file share. Confined to one thread. */
@@ -19,16 +19,16 @@ final class PageCompressor {
     /** A row group outlives the young generation, so later ones reuse its memory, also in other files. */
     private static final SpareArrays SPARE_PAGES = new SpareArrays();
 
-    private final CompressionCodecName codec;
+    private final CompressionCodec codec;
     private final ByteWriter page = new ByteWriter(0);
     private byte[] compressed = {};
     private final BorrowedPages results = new BorrowedPages(SPARE_PAGES);
 
-    PageCompressor(CompressionCodecName codec) {
+    PageCompressor(CompressionCodec codec) {
         this.codec = codec;
     }
 
-    CompressionCodecName codec() {
+    CompressionCodec codec() {
         return codec;
     }
 
@@ -39,12 +39,12 @@ final class PageCompressor {
     }
 
     /** Returns a compressed copy of the first bytes of an array, which is valid until {@link #recycle}. */
-    BytesInput compress(byte[] plain, int length) throws IOException {
+    ByteBuffer compress(byte[] plain, int length) throws IOException {
         return switch (codec) {
             case UNCOMPRESSED -> copy(plain, length);
             case SNAPPY -> snappy(plain, length);
-            case ZSTD -> BytesInput.from(Zstd.compress(Arrays.copyOf(plain, length), ZSTD_LEVEL));
-            case GZIP -> BytesInput.from(gzip(plain, length));
+            case ZSTD -> ByteBuffer.wrap(Zstd.compress(Arrays.copyOf(plain, length), ZSTD_LEVEL));
+            case GZIP -> ByteBuffer.wrap(gzip(plain, length));
             case LZO, BROTLI, LZ4, LZ4_RAW -> throw new IllegalArgumentException("cannot write " + codec);
         };
     }
@@ -54,13 +54,13 @@ final class PageCompressor {
         results.release();
     }
 
-    private BytesInput copy(byte[] bytes, int length) {
+    private ByteBuffer copy(byte[] bytes, int length) {
         byte[] copy = results.allocateAtLeast(length);
         System.arraycopy(bytes, 0, copy, 0, length);
-        return BytesInput.from(copy, 0, length);
+        return ByteBuffer.wrap(copy, 0, length);
     }
 
-    private BytesInput snappy(byte[] plain, int length) throws IOException {
+    private ByteBuffer snappy(byte[] plain, int length) throws IOException {
         int capacity = Snappy.maxCompressedLength(length);
         compressed = compressed.length < capacity ? new byte[capacity] : compressed;
         return copy(compressed, Snappy.compress(plain, 0, length, compressed, 0));

@@ -13,13 +13,11 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.ParquetProperties;
-import org.apache.parquet.hadoop.ParquetFileWriter;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.schema.MessageType;
 
 /**
- * Writes records to one Parquet file. It encodes the pages, and Parquet's library writes them with their headers, the page
+ * Writes records to one Parquet file. It encodes the pages, and a {@link FileAssembler} writes them with their headers, the page
  * indexes and the footer. Confined to the task's thread.
  */
 final class ParquetRowWriter<R> implements RowWriter<R> {
@@ -33,9 +31,9 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     /** Fewer values would take less memory than the header and statistics of their page. */
     private static final int MIN_PAGE_ROWS = 1 << 9;
 
-    private final StreamOutput output;
+    private final OutputStream output;
     private final int pageRows;
-    private final ParquetFileWriter file;
+    private final FileAssembler file;
     private final RecordWriting fields;
     private final WriteTypes types;
     private final PageCompressor compressor;
@@ -54,7 +52,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
             WriteTypes types,
             ParquetCompression compression,
             long rowGroupBytes,
-            StreamOutput output)
+            OutputStream output)
             throws IOException {
         MessageType schema =
                 new MessageType(fields.column().getName(), fields.column().getFields());
@@ -63,26 +61,17 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         this.types = types;
         this.compressor = new PageCompressor(
                 switch (compression) {
-                    case NONE -> CompressionCodecName.UNCOMPRESSED;
-                    case SNAPPY -> CompressionCodecName.SNAPPY;
-                    case ZSTD -> CompressionCodecName.ZSTD;
-                    case GZIP -> CompressionCodecName.GZIP;
+                    case NONE -> CompressionCodec.UNCOMPRESSED;
+                    case SNAPPY -> CompressionCodec.SNAPPY;
+                    case ZSTD -> CompressionCodec.ZSTD;
+                    case GZIP -> CompressionCodec.GZIP;
                 });
         this.rowGroupBytes = rowGroupBytes;
         this.columns = schema.getColumns();
         this.pageRows = Math.max(MIN_PAGE_ROWS, Math.min(ChunkWriter.PAGE_ROWS, MAX_OPEN_VALUES / columns.size()));
 
-        this.file = new ParquetFileWriter(
-                output,
-                schema,
-                ParquetFileWriter.Mode.CREATE,
-                rowGroupBytes,
-                0,
-                ParquetProperties.DEFAULT_COLUMN_INDEX_TRUNCATE_LENGTH,
-                ParquetProperties.DEFAULT_STATISTICS_TRUNCATE_LENGTH,
-                ParquetProperties.DEFAULT_PAGE_WRITE_CHECKSUM_ENABLED);
+        this.file = new FileAssembler(output, schema, compressor.codec());
         fields.addChunks(chunks);
-        file.start();
     }
 
     static <R> ParquetRowWriter<R> open(
@@ -90,9 +79,8 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
             WriteTypes types,
             ParquetCompression compression,
             long rowGroupBytes,
-            OutputStream target)
+            OutputStream output)
             throws IOException {
-        StreamOutput output = new StreamOutput(target);
         try {
             return new ParquetRowWriter<>(columns, types, compression, rowGroupBytes, output);
         } catch (IOException | RuntimeException | Error e) {
@@ -177,11 +165,10 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     }
 
     private void finishRowGroup() throws IOException {
-        file.startBlock(rows - rowGroupStart);
         for (int i = 0; i < chunks.size(); i++) {
             chunks.get(i).writeTo(file, columns.get(i), compressor);
         }
-        file.endBlock();
+        file.endRowGroup(rows - rowGroupStart);
         compressor.recycle();
         rowGroupStart = rows;
     }
@@ -191,7 +178,8 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         if (rows > rowGroupStart) {
             finishRowGroup();
         }
-        file.end(types.metadata());
+        file.finish(types.metadata());
+        output.flush();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.evenkeel.internal.record.ValueType;
 import java.util.List;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
-import org.apache.parquet.schema.Types;
 
 /** Writes scalar values, and rejects any that would lose information. Confined to one thread. */
 record ScalarWriting(PrimitiveType column, StoredScalar stored, ChunkWriter chunk, String place)
@@ -15,10 +14,8 @@ record ScalarWriting(PrimitiveType column, StoredScalar stored, ChunkWriter chun
         StoredScalar stored = StoredScalar.of(type.kind(), place, types);
         Type.Repetition repetition =
                 type.javaClass().isPrimitive() ? Type.Repetition.REQUIRED : Type.Repetition.OPTIONAL;
-        PrimitiveType column = Types.primitive(stored.physical(), repetition)
-                .length(stored.length())
-                .as(stored.meaning())
-                .named(name);
+        PrimitiveType column =
+                Columns.primitive(repetition, name, stored.physical(), stored.length(), stored.meaning());
         return new ScalarWriting(column, stored, new ChunkWriter(stored.encoder()), place);
     }
 

@@ -26,32 +26,33 @@ import org.jspecify.annotations.Nullable;
 final class SchemaParser {
 
     /** Fields of SchemaElement in parquet.thrift. */
-    private static final int TYPE = 1;
+    static final int TYPE = 1;
 
-    private static final int LENGTH = 2;
-    private static final int REPETITION = 3;
-    private static final int NAME = 4;
-    private static final int CHILDREN = 5;
-    private static final int CONVERTED_TYPE = 6;
-    private static final int SCALE = 7;
-    private static final int PRECISION = 8;
-    private static final int ID = 9;
-    private static final int LOGICAL_TYPE = 10;
+    static final int LENGTH = 2;
+    static final int REPETITION = 3;
+    static final int NAME = 4;
+    static final int CHILDREN = 5;
+    static final int CONVERTED_TYPE = 6;
+    static final int SCALE = 7;
+    static final int PRECISION = 8;
+    static final int ID = 9;
+    static final int LOGICAL_TYPE = 10;
 
     /** Fields of LogicalType. */
-    private static final int STRING = 1;
+    static final int STRING = 1;
 
-    private static final int MAP = 2;
-    private static final int LIST = 3;
-    private static final int DECIMAL = 5;
-    private static final int DATE = 6;
-    private static final int TIME = 7;
-    private static final int TIMESTAMP = 8;
-    private static final int INTEGER = 10;
-    private static final int UNIQUE_ID = 14;
+    static final int MAP = 2;
+    static final int LIST = 3;
+    static final int ENUM = 4;
+    static final int DECIMAL = 5;
+    static final int DATE = 6;
+    static final int TIME = 7;
+    static final int TIMESTAMP = 8;
+    static final int INTEGER = 10;
+    static final int UNIQUE_ID = 14;
 
     /** These lists are indexed by the Thrift enum values. */
-    private static final List<PrimitiveTypeName> TYPES = List.of(
+    static final List<PrimitiveTypeName> TYPES = List.of(
             PrimitiveTypeName.BOOLEAN,
             PrimitiveTypeName.INT32,
             PrimitiveTypeName.INT64,
@@ -61,9 +62,9 @@ final class SchemaParser {
             PrimitiveTypeName.BINARY,
             PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY);
 
-    private static final List<Type.Repetition> REPETITIONS =
+    static final List<Type.Repetition> REPETITIONS =
             List.of(Type.Repetition.REQUIRED, Type.Repetition.OPTIONAL, Type.Repetition.REPEATED);
-    private static final List<TimeUnit> UNITS = List.of(TimeUnit.MILLIS, TimeUnit.MICROS, TimeUnit.NANOS);
+    static final List<TimeUnit> UNITS = List.of(TimeUnit.MILLIS, TimeUnit.MICROS, TimeUnit.NANOS);
 
     /** Deeper schemas are left to the library. */
     private static final int MAX_DEPTH = 64;

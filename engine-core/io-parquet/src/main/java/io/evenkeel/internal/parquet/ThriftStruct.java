@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThriftStruct {
 
-    private static final int TRUE = 1;
-    private static final int FALSE = 2;
-    private static final int BYTE = 3;
-    private static final int SHORT = 4;
-    private static final int INT = 5;
-    private static final int LONG = 6;
+    static final int TRUE = 1;
+    static final int FALSE = 2;
+    static final int BYTE = 3;
+    static final int SHORT = 4;
+    static final int INT = 5;
+    static final int LONG = 6;
     private static final int DOUBLE = 7;
-    private static final int BINARY = 8;
-    private static final int LIST = 9;
+    static final int BINARY = 8;
+    static final int LIST = 9;
     private static final int SET = 10;
-    private static final int STRUCT = 12;
+    static final int STRUCT = 12;
 
     /** Fields with higher ids are skipped. */
     private static final int FIELDS = 16;

@@ -4,7 +4,6 @@ import io.evenkeel.internal.codec.ByteWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
@@ -17,10 +16,6 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
     static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int MAX_DICTIONARY_BYTES = 1 << 20;
-
-    /** The name by which files of format version 1 refer to dictionary encoding. */
-    @SuppressWarnings("deprecation") // deprecated for version 2 only
-    static final Encoding DICTIONARY = Encoding.PLAIN_DICTIONARY;
 
     private final boolean allowsDictionary;
     private boolean usesDictionary;
@@ -85,8 +80,8 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
         return usesDictionary;
     }
 
-    /** Appends the values of the open page, adds their bounds to its statistics, and returns their encoding. */
-    final Encoding finishPage(ByteWriter out, Statistics<?> statistics) {
+    /** Appends the values of the open page, adds their bounds to its statistics, and returns whether they are dictionary ids. */
+    final boolean finishPage(ByteWriter out, Statistics<?> statistics) {
         if (usesDictionary) {
             completeDictionary();
         }
@@ -102,7 +97,7 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
         }
         usesDictionary = isCoded;
         clearPage();
-        return isCoded ? DICTIONARY : Encoding.PLAIN;
+        return isCoded;
     }
 
     private boolean writeIds(ByteWriter out) {

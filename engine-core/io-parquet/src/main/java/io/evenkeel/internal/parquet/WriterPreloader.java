@@ -7,8 +7,8 @@ import io.evenkeel.parquet.ParquetCompression;
 import java.io.OutputStream;
 
 /**
- * Writes a file of one row to nowhere while a job is planned. The first file of a JVM loads the native compressor and a thousand
- * classes, for which all tasks would otherwise wait about 0.1 s. Stateless.
+ * Writes a file of one row to nowhere while a job is planned. The first file of a JVM loads the native compressor and hundreds
+ * of classes, for which all tasks would otherwise wait. Stateless.
  */
 public final class WriterPreloader {
     private WriterPreloader() {}
