@@ -28,9 +28,13 @@ final class ResultSizes {
         this.context = context;
     }
 
-    /** Returns whether some rows are groups, of which one partition is a sample. */
+    /** Returns whether some rows are groups, perhaps cached, of which one partition is a sample. */
     static boolean isAggregate(PlanNode rows) {
-        return InPlaceReductions.belowPipes(rows) instanceof ReduceNode reduce
+        PlanNode below = InPlaceReductions.belowPipes(rows);
+        if (isCached(rows)) {
+            below = InPlaceReductions.belowPipes(below.inputs().get(0));
+        }
+        return below instanceof ReduceNode reduce
                 && reduce.operator() instanceof ReduceOperator.Aggregate
                 && reduce.exchanges().get(0).partitioning() instanceof Partitioning.Hash
                 && rows.determinism() != Determinism.INDETERMINATE;

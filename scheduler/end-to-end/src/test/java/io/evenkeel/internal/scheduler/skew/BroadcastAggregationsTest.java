@@ -117,6 +117,27 @@ class BroadcastAggregationsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCachedAggregateOfLargeFilesIsBroadcast(boolean fits) throws IOException {
+        try (TestCluster cluster = cluster(fits ? "1m" : "16b")) {
+            Dataset<Sale> newest = csv(cluster, "changes.csv", SALES)
+                    .keyBy(Sale::shop)
+                    .reduceByKey((one, other) -> one.id() > other.id() ? one : other)
+                    .values()
+                    .cache();
+
+            Dataset<Sale> upserted =
+                    sales(cluster).antiJoin(newest, Sale::id, Sale::id).union(newest);
+
+            assertThat(upserted.collect().stream()
+                            .sorted(Comparator.comparing(Sale::id))
+                            .toList())
+                    .isEqualTo(SALES);
+            assertThat(shuffledSales(cluster)).isEqualTo(!fits);
+        }
+    }
+
     @Test
     void aSmallSideStaysSmallAfterASemiJoinWithLargeFiles() throws IOException {
         try (TestCluster cluster = cluster("1m")) {
