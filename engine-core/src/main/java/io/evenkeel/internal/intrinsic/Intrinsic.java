@@ -10,13 +10,21 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The methods that have a {@link FastPath}. Each repeats its work on a pattern or format in every call. */
 enum Intrinsic {
     SPLIT,
+    SPLIT_BY_PATTERN,
+    SPLIT_AS_STREAM,
     MATCHES,
     REPLACE_ALL,
     REPLACE_FIRST,
@@ -38,6 +46,8 @@ enum Intrinsic {
     static @Nullable Intrinsic of(String owner, String name, String descriptor) {
         return switch (owner + '.' + name) {
             case "java/lang/String.split" -> SPLIT;
+            case "java/util/regex/Pattern.split" -> SPLIT_BY_PATTERN;
+            case "java/util/regex/Pattern.splitAsStream" -> SPLIT_AS_STREAM;
             case "java/lang/String.matches" -> MATCHES;
             case "java/lang/String.replaceAll" -> REPLACE_ALL;
             case "java/lang/String.replaceFirst" -> REPLACE_FIRST;
@@ -68,7 +78,8 @@ enum Intrinsic {
         return switch (this) {
             case FORMAT -> site.pathFor(first, defaultLocale()).apply(second);
             case FORMAT_IN_LOCALE -> site.pathFor(second, first).apply(third);
-            case PRINT -> site.pathFor(first, third).apply(second);
+            case PRINT, SPLIT_BY_PATTERN, SPLIT_AS_STREAM ->
+                site.pathFor(first, third).apply(second);
             case ZONE -> site.pathFor(first, second).apply(first);
             case FORMATTER ->
                 site.pathFor(first, IntrinsicCallSite.isAbsent(second) ? defaultLocale() : second)
@@ -93,7 +104,9 @@ enum Intrinsic {
     /** Returns the fast path for the two values that {@link #call} looks up. Throws if they are invalid. */
     FastPath specialize(Object pattern, Object option) {
         return switch (this) {
-            case SPLIT -> split((String) pattern, IntrinsicCallSite.isAbsent(option) ? 0 : (Integer) option);
+            case SPLIT -> split((String) pattern, limit(option));
+            case SPLIT_BY_PATTERN -> tokenize((Pattern) pattern, limit(option), parts -> parts);
+            case SPLIT_AS_STREAM -> tokenize((Pattern) pattern, 0, Intrinsic::streamOf);
             case MATCHES -> matches(Pattern.compile((String) pattern));
             case REPLACE_ALL, REPLACE_FIRST -> replace(Pattern.compile((String) pattern), (String) option);
             case FORMAT, FORMAT_IN_LOCALE -> FormatTemplate.of((String) pattern, (Locale) option);
@@ -113,11 +126,28 @@ enum Intrinsic {
             return FastPath.NONE; // the JDK has a fast path of its own
         }
         Pattern pattern = Pattern.compile(regex);
-        if (!Separators.isSimple(regex)) {
-            return string -> pattern.split((String) string, limit);
+        return Separators.isSimple(regex)
+                ? tokenize(pattern, limit, parts -> parts)
+                : string -> pattern.split((String) string, limit);
+    }
+
+    private static int limit(Object option) {
+        return IntrinsicCallSite.isAbsent(option) ? 0 : (Integer) option;
+    }
+
+    private static FastPath tokenize(Pattern pattern, int limit, Function<String[], Object> result) {
+        if (pattern.flags() != 0 || !Separators.isSimple(pattern.pattern())) {
+            return FastPath.NONE;
         }
         Tokenizer tokenizer = new Tokenizer(pattern, limit);
-        return string -> tokenizer.split((String) string);
+        return text -> text instanceof String string ? result.apply(tokenizer.split(string)) : null;
+    }
+
+    /** Like the JDK's stream, it does not know its size, so {@code count} skips none of its operations. */
+    private static Stream<String> streamOf(String[] parts) {
+        int characteristics = Spliterator.ORDERED | Spliterator.NONNULL;
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(Arrays.asList(parts).iterator(), characteristics), false);
     }
 
     private static FastPath matches(Pattern pattern) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,9 @@ final class IntrinsicTest {
             List<Object> given = arguments.apply(input);
             Object result = site.call(given.get(0), given.get(1), given.size() > 2 ? given.get(2) : ABSENT);
             if (result != null && i >= 0) {
-                assertThat(result).as("%s of %s", intrinsic, given).isEqualTo(jdk.apply(input));
+                assertThat(result instanceof Stream<?> stream ? stream.toList() : result)
+                        .as("%s of %s", intrinsic, given)
+                        .isEqualTo(jdk.apply(input));
                 taken++;
             }
         }
@@ -84,6 +87,33 @@ final class IntrinsicTest {
                                     text -> List.of(text, regex, ""),
                                     text -> text.replaceFirst(regex, "")))
                     .isEqualTo(3 * strings.size());
+        }
+    }
+
+    @Test
+    void patternsSplitStrings() {
+        List<String> strings = Stream.generate(() -> joined(List.of(" ", " ", ",", "a", "Z", "1", "\n", "é", "😀"), 6))
+                .limit(1_000)
+                .toList();
+        for (String regex : List.of(",", " ", "\\s+", "[, ]", "[^a-z]+", "\\P{L}+", "\\s*,\\s*", "")) {
+            for (int flags : List.of(0, Pattern.LITERAL, Pattern.UNICODE_CHARACTER_CLASS)) {
+                Pattern pattern = Pattern.compile(regex, flags);
+                boolean isSimple = flags == 0 && !regex.isEmpty() && !regex.contains("*");
+                for (int limit : List.of(-1, 0, 2)) {
+                    assertThat(compare(
+                                    Intrinsic.SPLIT_BY_PATTERN,
+                                    strings,
+                                    text -> List.of(pattern, text, limit == 0 ? ABSENT : limit),
+                                    text -> pattern.split(text, limit)))
+                            .isEqualTo(isSimple ? strings.size() : 0);
+                }
+                assertThat(compare(
+                                Intrinsic.SPLIT_AS_STREAM,
+                                strings,
+                                text -> List.of(pattern, text),
+                                text -> pattern.splitAsStream(text).toList()))
+                        .isEqualTo(isSimple ? strings.size() : 0);
+            }
         }
     }
 

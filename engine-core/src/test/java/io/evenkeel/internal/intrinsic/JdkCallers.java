@@ -10,13 +10,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 
 /** Calls every overload that has an intrinsic, among wide values, unfinished objects, branches and handlers. */
 @SuppressWarnings("StringSplitter") // it is the subject
 public final class JdkCallers implements BiFunction<Integer, String, Object> {
 
-    static final int CALLS = 20;
+    static final int CALLS = 21;
 
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final DateTimeFormatter LOG = DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss Z", Locale.US);
 
     private static final class Base {
@@ -55,6 +57,11 @@ public final class JdkCallers implements BiFunction<Integer, String, Object> {
             case 16 -> DateTimeFormatter.ofPattern("yyyy").equals(DateTimeFormatter.ofPattern("yyyy"));
             case 17 -> text.replaceAll("\\d", "$1");
             case 18 -> String.format("%d", new Object[] {text});
+            case 19 ->
+                List.of(
+                        List.of(DIGITS.split(text)),
+                        List.of(DIGITS.split(new StringBuilder(text), 2)),
+                        DIGITS.splitAsStream(text).toList());
             default -> dateOrParts(text);
         };
     }
