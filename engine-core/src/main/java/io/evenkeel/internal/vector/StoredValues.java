@@ -101,8 +101,15 @@ public final class StoredValues {
         }
         long[] ids = values.words(count);
         words = words.length < count ? new long[count] : words;
-        for (int row = 0; row < count; row++) {
-            words[row] = ids[row] == 0 ? 0 : append(source, (int) ids[row]);
+        boolean isScattered = !source.isFlat() && source.exceedsCache();
+        for (int from = 0; from < count; from += Dictionary.PREFETCHED) {
+            int to = Math.min(count, from + Dictionary.PREFETCHED);
+            if (isScattered) {
+                prefetched = source.prefetch(ids, from, to);
+            }
+            for (int row = from; row < to; row++) {
+                words[row] = ids[row] == 0 ? 0 : append(source, (int) ids[row]);
+            }
         }
         return words;
     }
