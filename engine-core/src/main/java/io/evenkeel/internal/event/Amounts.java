@@ -1,6 +1,7 @@
 package io.evenkeel.internal.event;
 
-import java.util.Locale;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /** Formats amounts for people. Stateless. */
 final class Amounts {
@@ -29,7 +30,7 @@ final class Amounts {
     static String time(long nanos) {
         long seconds = Math.round(nanos / 1e9);
         if (seconds < 60) {
-            return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+            return rounded(nanos / 1e9, 1) + " s";
         }
         long minutes = seconds / 60;
         return minutes < 60 ? minutes + " min " + seconds % 60 + " s" : minutes / 60 + " h " + minutes % 60 + " min";
@@ -42,6 +43,11 @@ final class Amounts {
             value /= step;
             unit++;
         }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f%s" : "%.1f%s", value, units[unit]);
+        return rounded(value, unit == 0 ? 0 : 1) + units[unit];
+    }
+
+    /** Avoids {@code String.format}, which would load the JDK's locale data at the end of every program. */
+    private static String rounded(double value, int places) {
+        return BigDecimal.valueOf(value).setScale(places, RoundingMode.HALF_UP).toPlainString();
     }
 }
