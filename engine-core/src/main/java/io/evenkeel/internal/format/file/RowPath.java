@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.Shareable;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
@@ -18,26 +19,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of a row in a partitioned output: {@code dt=2026-12-01/country=DE}, which {@link PathColumn} parses.
- * Confined to one thread once it is used; each task has its own.
+ * Thread-safe: a race can only lose cached values.
  */
-public final class RowPath<T> implements SerializableFunction<T, String> {
+public final class RowPath<T> implements SerializableFunction<T, String>, Shareable {
 
     private static final String ESCAPED = "\"#%'*/:=?\\{[]^\u007F";
 
     private static final int MAX_KNOWN = 1 << 12;
+    private static final Object NULL = new Object();
 
     private final List<String> columns;
     private final List<String> fields;
-    private transient @Nullable Map<Class<?>, List<Property>> accessors;
+    private transient volatile @Nullable Caches caches;
 
-    /** For each column, the directories of recent immutable values. */
-    private transient @Nullable List<Map<Object, String>> directories;
+    /** @param directories for each column, the directories of recent immutable values, and under {@link #NULL} of null */
+    private record Caches(Map<Class<?>, List<Property>> accessors, List<Map<Object, String>> directories) {}
 
     /**
      * The paths of rows that are records, maps, lists or arrays.
@@ -64,19 +67,15 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
         if (value != null && !(value instanceof Enum<?> || ConstantClasses.isValue(value.getClass()))) {
             return directory(columns.get(column), value);
         }
-        if (directories == null) {
-            directories = Stream.<Map<Object, String>>generate(HashMap::new)
-                    .limit(columns.size())
-                    .toList();
-        }
-        Map<Object, String> known = directories.get(column);
-        String directory = known.get(value);
+        Map<Object, String> known = caches().directories().get(column);
+        Object key = value == null ? NULL : value;
+        String directory = known.get(key);
         if (directory == null) {
-            if (known.size() == MAX_KNOWN) {
+            if (known.size() >= MAX_KNOWN) {
                 known.clear();
             }
             directory = directory(columns.get(column), value);
-            known.put(value, directory);
+            known.put(key, directory);
         }
         return directory;
     }
@@ -151,21 +150,29 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
         if (row instanceof Object[] array && field >= 0 && field < array.length) {
             return array[field];
         }
-        if (row != null
-                && ((accessors != null && accessors.containsKey(row.getClass()))
-                        || RowClass.isRowClass(row.getClass()))) {
+        if (row != null && (caches().accessors().containsKey(row.getClass()) || RowClass.isRowClass(row.getClass()))) {
             return accessors(row.getClass()).get(place).get(row);
         }
         throw new EngineException(ErrorCode.INVALID_ARGUMENT, "a row has no column '" + column + "': " + row);
     }
 
     private List<Property> accessors(Class<?> type) {
-        Map<Class<?>, List<Property>> known = accessors;
+        Map<Class<?>, List<Property>> known = caches().accessors();
+        List<Property> found = known.get(type);
+        return found != null ? found : known.computeIfAbsent(type, this::find);
+    }
+
+    private Caches caches() {
+        Caches known = caches;
         if (known == null) {
-            known = new HashMap<>();
-            accessors = known;
+            known = new Caches(
+                    new ConcurrentHashMap<>(),
+                    Stream.<Map<Object, String>>generate(ConcurrentHashMap::new)
+                            .limit(columns.size())
+                            .toList());
+            caches = known;
         }
-        return known.computeIfAbsent(type, this::find);
+        return known;
     }
 
     private List<Property> find(Class<?> type) {
