@@ -19,6 +19,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImmutableGraph {
 
-    /** Counts characters and references. A larger graph is serialized, so that its size is measured. */
+    /** Counts characters, the bytes of big numbers, and references. A larger graph is serialized, so that its size is measured. */
     private static final int MAX_SIZE = 50_000;
 
     private static final int MAX_DEPTH = 100;
@@ -83,6 +85,11 @@ public final class ImmutableGraph {
         return root;
     }
 
+    /** Returns whether any of the user's functions in it has {@link IdentityComparisons}. */
+    boolean comparesIdentity() {
+        return functions.stream().anyMatch(IdentityComparisons::areIn);
+    }
+
     /** Returns the graph for one task, and passes it the user's functions and the new broadcast handles. */
     Object open(Consumer<Object> parts) {
         functions.forEach(parts);
@@ -90,7 +97,7 @@ public final class ImmutableGraph {
     }
 
     private Access visit(@Nullable Object value, int depth) {
-        size += value instanceof String string ? string.length() : 1;
+        size += sizeOf(value);
         if (size > MAX_SIZE || depth > MAX_DEPTH) {
             return Access.SERIALIZED;
         } else if (value == null || isLeaf(value)) {
@@ -105,6 +112,17 @@ public final class ImmutableGraph {
             }
         }
         return access;
+    }
+
+    private static int sizeOf(@Nullable Object value) {
+        if (value instanceof String string) {
+            return string.length();
+        } else if (value != null && value.getClass() == BigDecimal.class) {
+            return sizeOf(((BigDecimal) value).unscaledValue());
+        }
+        return value != null && value.getClass() == BigInteger.class
+                ? 1 + ((BigInteger) value).bitLength() / Byte.SIZE
+                : 1;
     }
 
     private static boolean isLeaf(Object value) {

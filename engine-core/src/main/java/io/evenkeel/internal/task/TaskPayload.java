@@ -23,9 +23,15 @@ public final class TaskPayload {
         this.bytes = bytes;
     }
 
-    /** @param serialized serializes the value; called only if that may be mutable */
+    /**
+     * Returns the payload of a value. A function that compares objects by identity gets copies, as it would on a cluster.
+     *
+     * @param serialized serializes the value; called only if it cannot be shared
+     */
     public static TaskPayload of(Object value, Supplier<byte[]> serialized) {
-        ImmutableGraph graph = ImmutableGraph.of(value).orElse(null);
+        ImmutableGraph graph = ImmutableGraph.of(value)
+                .filter(found -> !found.comparesIdentity())
+                .orElse(null);
         return new TaskPayload(graph, graph == null ? serialized.get() : null);
     }
 

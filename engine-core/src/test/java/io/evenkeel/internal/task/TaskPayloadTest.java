@@ -17,6 +17,7 @@ import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -96,6 +97,7 @@ final class TaskPayloadTest {
                 Set.of(new AtomicLong()),
                 Aggregators.sumLong(capturingCounter()),
                 "long".repeat(20_000),
+                new BigDecimal(BigInteger.ONE.shiftLeft(1 << 20)),
                 IntStream.range(0, 60_000).boxed().toList(),
                 deep);
     }
@@ -137,6 +139,18 @@ final class TaskPayloadTest {
         names.add("late");
 
         assertThat(open(payload)).isEqualTo(new Holder(List.of("early"), 1));
+    }
+
+    @Test
+    @SuppressWarnings({"ReferenceEquality", "unchecked"}) // it is the subject
+    void aFunctionThatComparesIdentitiesGetsCopies() throws Exception {
+        Holder sentinel = new Holder("none", 0);
+        SerializableFunction<Holder, Boolean> isSentinel = row -> row == sentinel;
+
+        SerializableFunction<Holder, Boolean> inTask =
+                (SerializableFunction<Holder, Boolean>) open(payload(isSentinel));
+
+        assertThat(inTask.apply(sentinel)).isFalse();
     }
 
     @Test
