@@ -1,5 +1,6 @@
 package io.evenkeel.internal.intrinsic;
 
+import java.nio.CharBuffer;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -60,7 +61,7 @@ public final class JdkCallers implements BiFunction<Integer, String, Object> {
             case 19 ->
                 List.of(
                         List.of(DIGITS.split(text)),
-                        List.of(DIGITS.split(new StringBuilder(text), 2)),
+                        List.of(DIGITS.split(CharBuffer.wrap(text), 2)),
                         DIGITS.splitAsStream(text).toList());
             default -> dateOrParts(text);
         };

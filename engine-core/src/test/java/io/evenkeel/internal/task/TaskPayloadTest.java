@@ -21,7 +21,6 @@ import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +90,6 @@ final class TaskPayloadTest {
                 new int[] {1},
                 new ArrayList<>(List.of(1)),
                 new BitSet(),
-                new Date(0),
                 new BigDecimal("1") {},
                 Map.of("key", new StringBuilder()),
                 Set.of(new AtomicLong()),

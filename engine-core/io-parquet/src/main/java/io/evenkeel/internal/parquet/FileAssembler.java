@@ -71,7 +71,8 @@ final class FileAssembler {
                     page,
                     writeStruct(() -> page.writeHeader(out, (int) checksum.getValue()))
                             .length());
-            target.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+            int start = bytes.arrayOffset() + bytes.position();
+            target.write(bytes.array(), start, bytes.remaining());
             position += bytes.remaining();
         }
         chunks.add(chunk);

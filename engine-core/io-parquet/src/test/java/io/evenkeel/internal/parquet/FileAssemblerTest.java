@@ -117,8 +117,7 @@ final class FileAssemblerTest {
                 .sum();
         file.startColumn(column, values, codec);
         for (CompressedPage page : pages) {
-            BytesInput bytes = BytesInput.from(
-                    page.bytes().array(), page.bytes().position(), page.bytes().remaining());
+            BytesInput bytes = BytesInput.from(page.bytes().duplicate());
             if (page.isDictionary()) {
                 file.writeDictionaryPage(new DictionaryPage(bytes, page.length(), page.values(), DICTIONARY));
             } else {
