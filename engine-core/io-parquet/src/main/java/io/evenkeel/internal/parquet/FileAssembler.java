@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
-import org.apache.parquet.Version;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.internal.column.columnindex.ColumnIndex;
@@ -109,10 +108,10 @@ final class FileAssembler {
             });
         }
         // Readers decide by the writer's name whether to trust the statistics, which this library has computed.
-        out.string(FooterParser.CREATED_BY, Version.FULL_VERSION);
+        out.string(FooterParser.CREATED_BY, LibraryVersion.NAME);
         out.structs(7, schema.getColumns(), column -> {
             ColumnOrderName order = column.getPrimitiveType().columnOrder().getColumnOrderName();
-            out.emptyStruct(order == ColumnOrderName.IEEE_754_TOTAL_ORDER ? 2 : 1);
+            out.emptyStruct(order.name().equals("IEEE_754_TOTAL_ORDER") ? 2 : 1); // older libraries lack the constant
         });
     }
 

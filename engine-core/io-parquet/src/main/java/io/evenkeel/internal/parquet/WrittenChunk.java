@@ -110,7 +110,7 @@ final class WrittenChunk {
                     case DESCENDING -> 2;
                 });
         out.i64s(5, index.getNullCounts());
-        List<Long> nanCounts = index.getNanCounts();
+        List<Long> nanCounts = LibraryVersion.COUNTS_NANS ? index.getNanCounts() : null;
         if (nanCounts != null && !nanCounts.isEmpty()) {
             out.i64s(8, nanCounts);
         }
@@ -195,7 +195,7 @@ final class WrittenChunk {
             out.binary(5, all.getMaxBytes());
             out.binary(6, all.getMinBytes());
         }
-        if (all.isNanCountSet()) {
+        if (LibraryVersion.COUNTS_NANS && all.isNanCountSet()) {
             out.i64(9, all.getNanCount());
         }
     }
