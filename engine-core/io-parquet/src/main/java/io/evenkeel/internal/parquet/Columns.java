@@ -6,6 +6,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
+import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
 /** Creates column types without the library's builder, which would initialize the logging system. Stateless. */
@@ -20,7 +21,14 @@ final class Columns {
             int length,
             @Nullable LogicalTypeAnnotation meaning) {
         PrimitiveType bare = new PrimitiveType(repetition, physical, length, name);
-        return meaning == null ? bare : bare.withLogicalTypeAnnotation(meaning);
+        try {
+            return meaning == null ? bare : bare.withLogicalTypeAnnotation(meaning);
+        } catch (NoSuchMethodError olderLibrary) {
+            return Types.primitive(physical, repetition)
+                    .length(length)
+                    .as(meaning)
+                    .named(name);
+        }
     }
 
     /** Returns a struct, a list or a map. */
