@@ -461,6 +461,17 @@ public final class Batch {
         return bytes;
     }
 
+    /** Returns whether a column has values in a flat dictionary. */
+    public boolean hasFlatDictionary() {
+        for (Leaf leaf : leaves) {
+            Dictionary values = leaf.column().dictionary();
+            if (values.isFlat() && values.size() > 1 && !leaf.column().isConstant()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Stops sharing flat dictionaries, so that their owners may reuse them. */
     public void ownFlatDictionaries() {
         for (Leaf leaf : leaves) {
@@ -481,6 +492,14 @@ public final class Batch {
         size = 0;
         for (Leaf leaf : leaves) {
             leaf.column().recycleFlat();
+        }
+    }
+
+    /** Removes all rows, and makes room for as many to be appended. All its dictionaries stay valid. */
+    public void restart() {
+        size = 0;
+        for (Leaf leaf : leaves) {
+            leaf.column().restart();
         }
     }
 

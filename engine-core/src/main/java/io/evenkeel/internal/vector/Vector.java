@@ -414,6 +414,11 @@ public final class Vector {
         recycle();
     }
 
+    void restart() {
+        spare = ownsDictionary ? dictionary.emptyOfSameSize() : null;
+        use(null);
+    }
+
     int longestValue() {
         return dictionary().longest();
     }

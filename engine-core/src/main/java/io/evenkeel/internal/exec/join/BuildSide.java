@@ -29,6 +29,11 @@ final class BuildSide {
         this.maxBytes = maxBytes;
     }
 
+    /** Lets the first block use the memory of an earlier table of the same side, which nothing may read any more. */
+    void reuse(JoinTable earlier) {
+        table = earlier.cleared();
+    }
+
     /**
      * Loads the next rows. The caller continues with {@link #takeTable} or {@link #unload}.
      *
@@ -36,7 +41,7 @@ final class BuildSide {
      *     already
      */
     void loadBlock(boolean mustProgress) throws IOException {
-        JoinTable block = spec.newTable(pairType);
+        JoinTable block = table == null ? spec.newTable(pairType) : table;
         table = block;
         for (pending = pending == null ? input.next() : pending; pending != null; pending = input.next()) {
             long index = spec.hasCondition() ? MatchIndex.ROW_BYTES * ((long) block.size() + pending.size()) : 0;

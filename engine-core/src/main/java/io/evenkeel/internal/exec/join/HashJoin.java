@@ -51,11 +51,19 @@ public final class HashJoin implements BatchSource {
     private final Deque<SpilledJoin> spills = new ArrayDeque<>();
 
     /** The {@linkplain ReduceInputs#byKeyRange ranges of keys} that have not been started. */
-    private final Deque<Partition> ranges = new ArrayDeque<>();
+    private final Deque<Range> ranges = new ArrayDeque<>();
 
     private Closeable unreadRanges = () -> {};
     private @Nullable BatchSource probe;
     private @Nullable NestedLoop nestedLoop;
+
+    /** The table of the current probe if that is of a whole partition, and which side it holds. */
+    private @Nullable JoinTable table;
+
+    private boolean isTableOfLeft;
+
+    /** @param mayReuseTable as {@link ReduceInputs#mayReuseTable} */
+    private record Range(JoinInput left, JoinInput right, boolean mayReuseTable) {}
 
     /** A partition whose build side has blocks left. */
     private record NestedLoop(JoinSpec spec, BuildSide build, JoinInput probe, MatchHistory history) {}
@@ -92,11 +100,11 @@ public final class HashJoin implements BatchSource {
         boolean usesVectors = inputs.rules().vectorizes() && inputs.rules().eliminatesCalls();
         RowType left = inputs.pairType(0);
         RowType right = inputs.pairType(1);
-        List<Partition> ranges = inputs.byKeyRange().stream()
-                .map(range -> new Partition(
+        List<Range> ranges = inputs.byKeyRange().stream()
+                .map(range -> new Range(
                         new JoinInput(left, range.bytes(0), () -> range.batches(0, left)),
                         new JoinInput(right, range.bytes(1), () -> range.batches(1, right)),
-                        true))
+                        range.mayReuseTable()))
                 .toList();
         HashJoin join = open(
                 type,
@@ -146,9 +154,16 @@ public final class HashJoin implements BatchSource {
         JoinInput buildInput = spec.buildsLeft() ? partition.left() : partition.right();
         JoinInput probeInput = spec.buildsLeft() ? partition.right() : partition.left();
         BuildSide build = new BuildSide(spec, buildInput.pairType(), open(buildInput), memory, maxBytes);
+        if (table != null && isTableOfLeft == spec.buildsLeft()) {
+            build.reuse(table);
+        }
+        table = null;
         build.loadBlock(!spills.isEmpty());
         if (!build.hasMore()) {
-            probe = newProbe(spec, build.takeTable(), open(probeInput), null);
+            JoinTable whole = build.takeTable();
+            table = whole;
+            isTableOfLeft = spec.buildsLeft();
+            probe = newProbe(spec, whole, open(probeInput), null);
         } else if (partition.canSplit()) {
             SpilledJoin spill = new SpilledJoin(
                     context,
@@ -227,13 +242,16 @@ public final class HashJoin implements BatchSource {
 
     /** Moves on to the next block, partition or range. Returns false at the end. */
     private boolean advance() throws IOException {
+        if (!spills.isEmpty() || ranges.isEmpty() || !ranges.element().mayReuseTable()) {
+            table = null;
+        }
         NestedLoop loop = nestedLoop;
         if (loop != null) {
             loop.build().loadBlock(true);
             probeBlock(loop);
             return true;
         } else if (spills.isEmpty()) {
-            Partition range = ranges.poll();
+            Range range = ranges.poll();
             if (range != null) {
                 closeInputs();
                 start(new Partition(own(range.left()), own(range.right()), true));
@@ -258,6 +276,7 @@ public final class HashJoin implements BatchSource {
     @Override
     public void close() throws IOException {
         probe = null;
+        table = null;
         nestedLoop = null;
         ranges.clear();
         Cleanup cleanup = new Cleanup();

@@ -48,6 +48,18 @@ final class JoinTable {
         return new JoinTable(pairType, GroupByHash.forAnyProbe(pairType.parts().get(0)), isDistinct, false);
     }
 
+    /**
+     * Returns an empty table that takes over the memory of this one, so that it need not grow again. Batches that were
+     * gathered from this one stay valid.
+     */
+    JoinTable cleared() {
+        JoinTable empty = new JoinTable(pairType, keys.cleared(), isDistinct, rowKeys != null);
+        values.restart();
+        empty.values = values;
+        empty.added = added;
+        return empty;
+    }
+
     private JoinTable(RowType pairType, GroupByHash keys, boolean isDistinct, boolean emitsKeys) {
         Batch pairs = new Batch(pairType);
         this.pairType = pairType;
