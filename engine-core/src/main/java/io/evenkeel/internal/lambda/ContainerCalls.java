@@ -16,6 +16,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,6 +50,9 @@ final class ContainerCalls {
 
     /** The collections that call no method of an element to store it. */
     private static final Set<Class<?>> SEQUENCES = Set.of(ArrayList.class, LinkedList.class, ArrayDeque.class);
+
+    /** The methods by which the elements of an input list are followed. None of them changes it. */
+    private static final Set<String> LIST_READERS = Set.of("iterator", "stream", "get", "size", "isEmpty", "subList");
 
     private final Calls calls;
     private final Findings findings;
@@ -164,10 +168,15 @@ final class ContainerCalls {
      * part "each", so that all of it is read.
      */
     private static @Nullable Container container(Method method, Value value) {
-        if (value instanceof Input input && method.getDeclaringClass() == Iterable.class) {
+        if (value instanceof Input input && (method.getDeclaringClass() == Iterable.class || readsList(method))) {
             return new Container(Iterable.class, input.part(PartsRead.EACH, Object.class), null);
         }
         return value instanceof Container container ? container : null;
+    }
+
+    private static boolean readsList(Method method) {
+        return (method.getDeclaringClass() == List.class || method.getDeclaringClass() == Collection.class)
+                && LIST_READERS.contains(method.getName());
     }
 
     /** Returns whether reading only a part of a value could leave some of the input unread. */

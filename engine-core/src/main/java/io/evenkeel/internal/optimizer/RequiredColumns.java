@@ -1,7 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.TopOperator;
 import io.evenkeel.internal.lambda.FunctionReads;
@@ -71,7 +70,9 @@ final class RequiredColumns {
 
     /** Returns what an exchange reads of its values if it passes them on, or some of them, unchanged. */
     private static Optional<PartsRead> readToKeep(ExchangeNode exchange) {
-        return exchange.combiner().map(Combiner::readToSelect).orElse(Optional.of(PartsRead.NOTHING));
+        return exchange.combiner()
+                .map(combiner -> combiner.readOfValues(PartsRead.NOTHING))
+                .orElse(Optional.of(PartsRead.NOTHING));
     }
 
     /** Returns what the functions read; everything for null. */
@@ -164,7 +165,7 @@ final class RequiredColumns {
         } else if (operator instanceof ReduceOperator.Cogroup) {
             return ofRows.value().side(side).each();
         } else if (operator instanceof ReduceOperator.Aggregate aggregate) {
-            return aggregate.combiner().readToSelect().map(ofRows.value()::and).orElse(PartsRead.ALL);
+            return aggregate.combiner().readOfValues(ofRows.value()).orElse(PartsRead.ALL);
         } else if (operator instanceof ReduceOperator.Pairs) {
             return ofRows.value();
         }

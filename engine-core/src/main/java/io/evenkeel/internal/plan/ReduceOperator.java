@@ -149,7 +149,7 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public ReduceOperator partial() {
-            return combiner.selectsValue() ? new Aggregate(combiner, splitter, true) : this;
+            return combiner.retainsValues() ? new Aggregate(combiner, splitter, true) : this;
         }
 
         @Override

@@ -49,6 +49,19 @@ public sealed interface Combiner<V, C> extends Serializable
         return Optional.empty();
     }
 
+    /**
+     * Returns what is read of the values, given what is read of a state, if that is one of them or a short list of them;
+     * otherwise empty.
+     */
+    default Optional<PartsRead> readOfValues(PartsRead ofState) {
+        return readToSelect().map(ofState::and);
+    }
+
+    /** Returns whether a state consists of a few of the values of its key, unchanged. */
+    default boolean retainsValues() {
+        return readOfValues(PartsRead.NOTHING).isPresent();
+    }
+
     /** Returns whether a state is one of the values of its key, unchanged. */
     default boolean selectsValue() {
         return readToSelect().isPresent();

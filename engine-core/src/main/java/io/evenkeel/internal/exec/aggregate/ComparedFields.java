@@ -88,25 +88,40 @@ final class ComparedFields {
      * @param targets receives their groups
      */
     int select(int[] positions, int[] groups, int count, int[] winners, int[] targets) {
-        if (size > GroupedAccumulator.CACHED_GROUPS && width > 0) {
-            prefetched = GroupedAccumulator.prefetchRows(words, width, groups, count);
+        if (size > GroupedAccumulator.CACHED_GROUPS) {
+            prefetch(groups, count);
         }
         int found = 0;
         for (int row = 0; row < count; row++) {
             int group = GroupedAccumulator.id(groups[row]);
-            if (groups[row] < 0 || (table.replaces() >> combination(row, group) & 1) != 0) {
-                for (int word = 0; word < width; word++) {
-                    words[group * width + word] = current[word][row];
-                }
-                for (GroupStrings field : strings) {
-                    field.set(group, row);
-                }
-                size = Math.max(size, group + 1);
+            if (groups[row] < 0 || replaces(row, group)) {
+                set(group, row);
                 winners[found] = positions[row];
                 targets[found++] = group;
             }
         }
         return found;
+    }
+
+    /** Loads the fields of some groups into the CPU cache. */
+    void prefetch(int[] groups, int count) {
+        prefetched = width == 0 ? 0 : GroupedAccumulator.prefetchRows(words, width, groups, count);
+    }
+
+    /** Returns whether the function prefers a loaded row to that of a group. */
+    boolean replaces(int row, int group) {
+        return (table.replaces() >> combination(row, group) & 1) != 0;
+    }
+
+    /** Gives a group the fields of a loaded row. */
+    void set(int group, int row) {
+        for (int word = 0; word < width; word++) {
+            words[group * width + word] = current[word][row];
+        }
+        for (GroupStrings field : strings) {
+            field.set(group, row);
+        }
+        size = Math.max(size, group + 1);
     }
 
     private int combination(int row, int group) {

@@ -102,6 +102,11 @@ final class GroupRows {
         return Objects.requireNonNull(rows).rowsAtATime();
     }
 
+    /** Returns the number of groups that it has room for. */
+    int capacity() {
+        return positions.length;
+    }
+
     /** Returns the number of groups that have a row. */
     int groups() {
         return groups;

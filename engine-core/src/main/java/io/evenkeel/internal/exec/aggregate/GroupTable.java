@@ -40,7 +40,7 @@ public final class GroupTable {
     private int[] lengths = {};
 
     /** The states are renewed after each flush, which must not analyse their functions again. */
-    private final IdentityHashMap<ObjectCombiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Combiner<?, ?>, Optional<SelectionInput>> selections = new IdentityHashMap<>(2);
 
     /** Null unless a state starts as the first value. */
     private final @Nullable ValueColumns firstValues;
@@ -125,18 +125,21 @@ public final class GroupTable {
         } else if (raw != null && of instanceof ObjectCombiner) {
             return new GroupedRuns(of);
         }
-        Optional<SelectionInput> selection =
-                !takesObjects && of instanceof ObjectCombiner<?, ?> own ? selectionOf(own) : Optional.empty();
-        GroupedAccumulator<Object, Object> created =
-                selection.isPresent() ? new GroupedSelection(selection.get(), codecs) : of.accumulator();
+        Optional<SelectionInput> selection = takesObjects ? Optional.empty() : selectionOf(of);
+        if (selection.isPresent()) {
+            return (Combiner<?, ?>) of instanceof TopCombiner<?> top
+                    ? new GroupedTopRows(top, selection.get(), codecs)
+                    : new GroupedSelection(selection.get(), codecs);
+        }
+        GroupedAccumulator<Object, Object> created = of.accumulator();
         if (!takesObjects && created instanceof GroupedExtrema<?, ?> extrema) {
             extrema.expectColumns(codecs);
         }
         return created;
     }
 
-    private Optional<SelectionInput> selectionOf(ObjectCombiner<?, ?> own) {
-        return selections.computeIfAbsent(own, key -> Selection.of(key).map(SelectionInput::new));
+    private Optional<SelectionInput> selectionOf(Combiner<?, ?> of) {
+        return selections.computeIfAbsent(of, SelectionInput::of);
     }
 
     /**
@@ -152,8 +155,8 @@ public final class GroupTable {
     private boolean comparesRanks(Combiner<?, ?> of) {
         return of instanceof PartsCombiner<?> several
                 ? several.parts().stream().anyMatch(part -> comparesRanks(part.combiner()))
-                : of instanceof ObjectCombiner<?, ?> own
-                        && (own.add() instanceof Extremum || selectionOf(own).isPresent());
+                : (of instanceof ObjectCombiner<?, ?> own && own.add() instanceof Extremum)
+                        || selectionOf(of).isPresent();
     }
 
     public int size() {
@@ -179,6 +182,11 @@ public final class GroupTable {
     /** Returns whether the states refer to objects of any size. */
     boolean holdsObjects() {
         return states.holdsObjects();
+    }
+
+    /** Returns whether a state consists of several objects when it is encoded. */
+    boolean encodesObjects() {
+        return states.encodesObjects();
     }
 
     /** Returns whether the states are values that are copied column by column. */
@@ -383,8 +391,10 @@ public final class GroupTable {
     private void mergeStates(Batch pairs, @Nullable Object @Nullable [] objects) throws Exception {
         Batch partial = pairs.values();
         if (RawTag.marks(pairs.rowType())) {
-            Objects.requireNonNull(raw, "raw inputs in a table of states")
-                    .decode(pairs, (rowKeys, inputs) -> addToGroups(inputs));
+            RawInputs inputs = Objects.requireNonNull(raw, "raw inputs in a table of states");
+            if (!states.tryAddRaw(groups, RawInputs.tuplesOf(pairs))) {
+                inputs.decode(pairs, (rowKeys, values) -> addToGroups(values));
+            }
             return;
         } else if (objects == null || columns.mergesColumns(states, partial.rowType())) {
             columns.merge(states, groups, partial);
@@ -421,7 +431,7 @@ public final class GroupTable {
     }
 
     private int batchSize(int first) {
-        return Math.min(Objects.requireNonNull(keys).rowsAtATime(), size() - first);
+        return Math.min(Math.min(Objects.requireNonNull(keys).rowsAtATime(), states.groupsAtATime()), size() - first);
     }
 
     private Batch keys(int first, int count) {

@@ -90,6 +90,11 @@ abstract class GroupedAccumulator<V, C> {
         return false;
     }
 
+    /** Adds a batch of tuples of its {@link RawInputs} in the same way. */
+    boolean tryAddRaw(int[] groups, Batch inputs) {
+        return false;
+    }
+
     /** Returns whether the states are stored as rows in columns. It then merges batches of any row type. */
     boolean storesRows() {
         return false;
@@ -130,6 +135,16 @@ abstract class GroupedAccumulator<V, C> {
     /** Returns whether the states currently refer to objects, whose size only {@link StateSizes} can estimate. */
     boolean holdsObjects() {
         return false;
+    }
+
+    /** Returns for how many groups the objects of the states may be created at a time. */
+    int groupsAtATime() {
+        return Batch.MAX_ROWS;
+    }
+
+    /** Returns whether a state consists of several objects when it is encoded. */
+    boolean encodesObjects() {
+        return holdsObjects();
     }
 
     /** Returns whether the states are values such as numbers and dates, which are encoded one by one but cheaply. */

@@ -123,6 +123,11 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
+    int groupsAtATime() {
+        return accumulators.stream().mapToInt(GroupedAccumulator::groupsAtATime).reduce(Batch.MAX_ROWS, Math::min);
+    }
+
+    @Override
     boolean hasNulls() {
         for (Part part : parts) {
             if (part.accumulator().hasNulls()) {

@@ -170,7 +170,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Returns whether this is the partial step, and its states are many or large objects that are encoded one by one. */
     boolean hasManyObjects() {
         return step == Step.PARTIAL
-                && (gainsFromPartitions || controller.hasManyGroups(table.size(), table.holdsObjects()))
+                && (gainsFromPartitions || controller.hasManyGroups(table.size(), table.encodesObjects()))
                 && !table.isColumnar();
     }
 
@@ -214,6 +214,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             table.passThrough(keys, values, output());
         } else {
             table.add(keys, values);
+            if (keys.hasFlatDictionary()) {
+                controller.expectDistinctStrings();
+            }
             controller.addRows(keys.size(), table.size());
         }
     }

@@ -18,6 +18,9 @@ final class PartialAggregationController {
 
     private static final double MAX_KEYS = 1_500_000;
 
+    /** In a larger table, looking a string up misses the CPU cache so often that it costs more than shuffling its row. */
+    private static final double MAX_STRING_KEYS = 500_000;
+
     /** Aggregation stops if it emits more than this share of its rows. */
     private static final double MAX_OUTPUT_RATIO = 0.8;
 
@@ -48,8 +51,14 @@ final class PartialAggregationController {
     private int groupsBeforeTail;
     private double tailRate;
 
+    private double maxKeys = MAX_KEYS;
     private int maxGroups = Integer.MAX_VALUE;
     private boolean passesThrough;
+
+    /** Declares that a string of each row has to be looked up, rather than each entry of a shared dictionary. */
+    void expectDistinctStrings() {
+        maxKeys = MAX_STRING_KEYS;
+    }
 
     /** Records that rows were added to the table, which now has this many groups. */
     void addRows(int count, int groups) {
@@ -65,8 +74,8 @@ final class PartialAggregationController {
     /** Hot keys make the rate fall at first, so it is tested again whenever the rows have doubled. */
     private void checkTail(int groups) {
         double rate = (double) (groups - groupsBeforeTail) / (rows - tailStart);
-        // The two ranges of rows are over tailStart / 2 apart, so MAX_KEYS keys would lower the rate further.
-        if (tailStart > 0 && rate > Math.max(MAX_TAIL_RATE, tailRate * Math.exp(-tailStart / 2.0 / MAX_KEYS))) {
+        // The two ranges of rows are over tailStart / 2 apart, so maxKeys keys would lower the rate further.
+        if (tailStart > 0 && rate > Math.max(MAX_TAIL_RATE, tailRate * Math.exp(-tailStart / 2.0 / maxKeys))) {
             maxGroups = Math.max(MIN_GROUP_LIMIT, earlyGroups);
         }
         tailRate = rate;
@@ -85,7 +94,7 @@ final class PartialAggregationController {
         nextCheck = isFirst ? SECOND_CHECK_ROWS : Long.MAX_VALUE;
         double earlyRate = (double) earlyGroups / Math.max(1, earlyRows);
         double laterRate = (double) (groups - earlyGroups) / (rows - earlyRows);
-        if (laterRate <= earlyRate * Math.exp(-rows / 2.0 / MAX_KEYS)) {
+        if (laterRate <= earlyRate * Math.exp(-rows / 2.0 / maxKeys)) {
             return;
         } else if (groups > MAX_OUTPUT_RATIO * rows) {
             maxGroups = 0;
@@ -117,8 +126,8 @@ final class PartialAggregationController {
     }
 
     /** Returns whether a table whose states are encoded one by one has too many groups to pay. */
-    boolean hasManyGroups(int groups, boolean holdsObjects) {
-        return groups >= (holdsObjects ? MANY_OBJECTS : MANY_UNBOXED_STATES) || maxGroups != Integer.MAX_VALUE;
+    boolean hasManyGroups(int groups, boolean areObjects) {
+        return groups >= (areObjects ? MANY_OBJECTS : MANY_UNBOXED_STATES) || maxGroups != Integer.MAX_VALUE;
     }
 
     /** Forgets the rows so far, after a flush that says nothing about the reduction. */

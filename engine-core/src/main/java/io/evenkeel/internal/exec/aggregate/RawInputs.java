@@ -42,6 +42,11 @@ final class RawInputs {
         return tuples == null ? null : Batch.pairs(tags, tuples);
     }
 
+    /** Returns the inputs in pairs of keys and such values. */
+    static Batch tuplesOf(Batch pairs) {
+        return pairs.values().values();
+    }
+
     /** Aggregates rows. */
     @FunctionalInterface
     interface Target {
@@ -50,7 +55,7 @@ final class RawInputs {
 
     /** Decodes pairs of keys and such values for a target. Throws what the combiner throws, and reports the row. */
     void decode(Batch pairs, Target target) throws Exception {
-        columns.decode(pairs.values().values(), decoded);
+        columns.decode(tuplesOf(pairs), decoded);
         try {
             target.add(pairs.keys(), decoded);
         } catch (FailedRowException e) {

@@ -61,7 +61,7 @@ public sealed interface Selection extends SerializableBiFunction<Object, Object,
 
         /** Rows of primitives are left out: they are stored in words anyway. */
         @SuppressWarnings("unchecked") // values have the user's declared types
-        private static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
+        static Optional<Selection> of(SerializableBiFunction<?, ?, ?> function) {
             Analysis analysis = LambdaAnalyzer.analyze(function, null);
             if (analysis.consumed().isAll()
                     || !(analysis.result() instanceof Value.Input argument)

@@ -33,6 +33,16 @@ final class SelectionInput {
         this.table = selection instanceof Selection.Proven proven ? SelectionTable.of(proven) : Optional.empty();
     }
 
+    /** Returns the analysis if a combiner selects a value, or the largest records by fields that can be compared in columns. */
+    static Optional<SelectionInput> of(Combiner<?, ?> combiner) {
+        if (combiner instanceof TopCombiner<?> top) {
+            return top.selection().map(SelectionInput::new).filter(analysis -> analysis.table.isPresent());
+        }
+        return combiner instanceof ObjectCombiner<?, ?> own
+                ? Selection.of(own).map(SelectionInput::new)
+                : Optional.empty();
+    }
+
     /** Returns an empty store for the fields that the function compares; null if it has to be called. */
     @Nullable
     ComparedFields newComparedFields() {

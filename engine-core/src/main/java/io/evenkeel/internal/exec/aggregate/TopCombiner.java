@@ -1,9 +1,13 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Retains the largest values in descending order; of equal values, the earliest. Immutable.
@@ -54,6 +58,21 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
     @Override
     public GroupedAccumulator<V, List<V>> accumulator() {
         return count <= MOST_IN_PLACE ? new GroupedTop<>(this) : new GroupedObjects<>(this);
+    }
+
+    /** Returns the choice of the larger of two records, if it is proven and {@link TopSlots} can hold so many. */
+    Optional<Selection> selection() {
+        SerializableComparator<? super V> comparator = order;
+        SerializableBiFunction<V, V, V> larger = (first, next) -> comparator.compare(first, next) < 0 ? next : first;
+        return count > TopSlots.MAX_COUNT
+                ? Optional.empty()
+                : Selection.Proven.of(larger)
+                        .filter(found -> ((Selection.Proven) found).rows().isRecord());
+    }
+
+    @Override
+    public Optional<PartsRead> readOfValues(PartsRead ofState) {
+        return Optional.of(ofState.each().and(FunctionReads.ofOrder(order)));
     }
 
     @Override

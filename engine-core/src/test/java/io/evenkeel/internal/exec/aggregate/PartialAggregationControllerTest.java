@@ -16,7 +16,10 @@ final class PartialAggregationControllerTest {
     private record Outcome(int passedAt, int largestTable) {}
 
     private static Outcome run(IntUnaryOperator keyOfRow, int maxGroups) {
-        PartialAggregationController controller = new PartialAggregationController();
+        return run(new PartialAggregationController(), keyOfRow, maxGroups);
+    }
+
+    private static Outcome run(PartialAggregationController controller, IntUnaryOperator keyOfRow, int maxGroups) {
         BitSet table = new BitSet();
         int groups = 0;
         int largest = 0;
@@ -46,6 +49,18 @@ final class PartialAggregationControllerTest {
         assertThat(run(row -> random.nextInt(1_000_000), 130_000).passedAt()).isBetween(1 << 17, 150_000);
         assertThat(run(row -> random.nextInt(1_000_000), 1000).passedAt()).isBetween(1 << 17, 150_000);
         assertThat(run(row -> random.nextInt(10_000_000), ROWS).passedAt()).isEqualTo(1 << 17);
+    }
+
+    @Test
+    void fewerStringsThanNumbersAreAggregated() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int keys : new int[] {300_000, 1_000_000}) {
+            PartialAggregationController controller = new PartialAggregationController();
+            controller.expectDistinctStrings();
+
+            assertThat(run(controller, row -> random.nextInt(keys), ROWS).passedAt() > 0)
+                    .isEqualTo(keys > 500_000);
+        }
     }
 
     @Test
