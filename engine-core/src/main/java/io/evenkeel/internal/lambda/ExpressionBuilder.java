@@ -203,12 +203,17 @@ final class ExpressionBuilder {
                 && arguments.stream().allMatch(value -> value == Value.Special.NULL || value.type() == String.class)) {
             return equalStrings(arguments);
         } else if (owner == Objects.class
+                && method.getName().equals("equals")
+                && arguments.stream().allMatch(value -> value == Value.Special.NULL || path.shapeOf(value) != null)
+                && arguments.stream().anyMatch(path::isNull)) {
+            return new Value.Constant(arguments.stream().allMatch(path::isNull) ? 1 : 0, boolean.class);
+        } else if (owner == Objects.class
                 && arguments.size() == 2
                 && (method.getName().equals("requireNonNullElse")
                         || (method.getName().equals("toString")
                                 && arguments.get(0).type() == String.class))
                 && path.shapeOf(arguments.get(0)) != null
-                && arguments.get(1) instanceof Captured) {
+                && (arguments.get(1) instanceof Captured || isOperand(arguments.get(1)))) {
             return arguments.get(path.findings.isNullable(arguments.get(0)) ? 1 : 0);
         }
         if (JdkCalls.returnsStandardConstant(method) && JdkCalls.isPure(method, arguments)) {

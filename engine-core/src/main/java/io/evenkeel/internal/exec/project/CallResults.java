@@ -19,6 +19,9 @@ final class CallResults {
     /** The limit of a dictionary that batches share, whose memory is not reserved. */
     private static final long MAX_SHARED_BYTES = 1 << 20;
 
+    /** The limit of the strings of one batch, with those that it shares. */
+    private static final long MAX_BYTES = MAX_SHARED_BYTES + StringCall.MAX_BYTES;
+
     private final Class<?> type;
     private final @Nullable LogicalType logical;
     private final List<Class<?>> stored;
@@ -60,7 +63,7 @@ final class CallResults {
             first.setWord(row, PrimitiveKind.of(type).word(result));
         } else {
             first.set(row, result);
-            NotVectorizableException.unless(first.dictionary().isUtf8());
+            NotVectorizableException.unless(first.dictionary().isUtf8() && first.bytes() <= MAX_BYTES);
         }
     }
 

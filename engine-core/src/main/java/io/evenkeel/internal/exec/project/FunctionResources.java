@@ -27,6 +27,9 @@ final class FunctionResources {
     /** The matches in the current batch, by their string, pattern and mode. */
     final Map<List<Value>, RegexMatches> matches = new HashMap<>();
 
+    /** The calls without a kernel, by their expressions. */
+    final Map<List<Value.Expression>, MemoizedCall> calls = new HashMap<>();
+
     final DeclinedRows declined = new DeclinedRows();
 
     /** The positions of a full batch; must not be modified. */
@@ -34,6 +37,9 @@ final class FunctionResources {
 
     /** Whether the function runs within another one, to which it passes its declined rows. */
     final boolean isNested;
+
+    /** The calls that are made for each row, each with the outermost one around it. */
+    private final Map<Value, Value> outermostCalls = new HashMap<>();
 
     private BitSet distinct = new BitSet();
 
@@ -82,10 +88,25 @@ final class FunctionResources {
         return cacheBytes[0] > MAX_CACHE_BYTES;
     }
 
-    /** Ends the evaluation unless a memo whose inputs include these columns may pay, and there is room for it. */
-    void reserveMemo(BitSet columns) {
-        NotVectorizableException.unless(distinct.isEmpty() || !distinct.stream().allMatch(columns::get));
-        reserve(MEMO_REGISTERS);
+    /**
+     * Returns whether a memo whose inputs include these columns may pay. Ends the evaluation if there is no room for one that
+     * may.
+     */
+    boolean reserveMemo(BitSet columns) {
+        boolean mayPay = distinct.isEmpty() || !distinct.stream().allMatch(columns::get);
+        reserve(mayPay ? MEMO_REGISTERS : 0);
+        return mayPay;
+    }
+
+    /**
+     * Declares that some nested calls, the outermost first, are made for each row. Ends the evaluation if one is also made
+     * for another result, because the function itself would make it only once.
+     */
+    void callForEachRow(List<Value.Expression> calls) {
+        for (Value.Expression call : calls) {
+            NotVectorizableException.unless(
+                    outermostCalls.computeIfAbsent(call, first -> calls.get(0)).equals(calls.get(0)));
+        }
     }
 
     /** Returns whether there is room for a memo that a kernel can do without. Half of the memory is left for other steps. */

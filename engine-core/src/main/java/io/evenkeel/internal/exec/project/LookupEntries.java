@@ -33,7 +33,7 @@ final class LookupEntries implements VectorProgram.Step {
     private final Class<?> valueClass;
 
     private final FunctionResources resources;
-    private final MemoizedCall.Operand keyObject;
+    private final CallTree.Operand keyObject;
     private final int[] keyRegisters;
     private final Batch keys;
     private final Vector numbers = new Vector();
@@ -64,7 +64,7 @@ final class LookupEntries implements VectorProgram.Step {
         this.table = table;
         this.valueClass = LargeTable.valueClass(table);
         this.resources = resources;
-        this.keyObject = MemoizedCall.operand(key);
+        this.keyObject = CallTree.operand(key);
         List<? extends RowForm> words = key instanceof RowForm.Logical logical
                 ? logical.parts().subList(0, logical.type().words().size())
                 : List.of(key);

@@ -42,6 +42,7 @@ final class NumberKernels {
         }
         LongBinaryOperator conversion = switch (value.type() + " to " + type) {
             case "boolean to int", "int to boolean" -> (word, unused) -> word & 1;
+            case "int to char" -> (word, unused) -> (char) word;
             case "long to int" -> (word, unused) -> (int) word;
             case "int to double", "long to double" -> (word, unused) -> bits((double) word);
             case "double to int" -> (word, unused) -> (int) real(word);
@@ -76,6 +77,7 @@ final class NumberKernels {
             case "-(double,double)" -> (left, right) -> bits(real(left) - real(right));
             case "*(double,double)" -> (left, right) -> bits(real(left) * real(right));
             case "/(double,double)" -> (left, right) -> bits(real(left) / real(right));
+            case "%(double,double)" -> (left, right) -> bits(real(left) % real(right));
             case "cmpg(int,int)", "cmpg(long,long)" -> Long::compare;
             case "cmpg(double,double)" ->
                 (left, right) -> real(left) < real(right) ? -1 : real(left) == real(right) ? 0 : 1;
@@ -91,6 +93,10 @@ final class NumberKernels {
     private static @Nullable LongBinaryOperator method(String signature) {
         return switch (signature) {
             case "Integer.compare(int,int)", "Long.compare(long,long)" -> Long::compare;
+            case "Objects.equals(Integer,Integer)",
+                    "Objects.equals(Long,Long)",
+                    "Integer.equals(Integer,Integer)",
+                    "Long.equals(Long,Long)" -> (left, right) -> left == right ? 1 : 0;
             case "Integer.sum(int,int)" -> operator("+(int,int)");
             case "Long.sum(long,long)" -> operator("+(long,long)");
             case "Double.sum(double,double)" -> operator("+(double,double)");

@@ -1,9 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.exec.project.VectorProgram.Instruction;
-import java.lang.invoke.MethodHandles;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
 import org.objectweb.asm.ClassWriter;
@@ -33,7 +30,7 @@ final class ReducerCode {
     private static final int REGISTERS = 4;
 
     private final ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
-    private final List<Object> operations = new ArrayList<>();
+    private final ConstantFieldsCode operations = new ConstantFieldsCode(NAME, LongBinaryOperator.class);
     private final List<Integer> words;
     private final List<Integer> valueWords;
     private final int firstValueColumn;
@@ -88,11 +85,7 @@ final class ReducerCode {
 
     private void push(MethodVisitor method, Instruction instruction) {
         if (instruction instanceof VectorProgram.Apply apply) {
-            if (!operations.contains(apply.operation())) {
-                operations.add(apply.operation());
-            }
-            method.visitFieldInsn(
-                    Opcodes.GETSTATIC, NAME, field(operations.indexOf(apply.operation())), OPERATION.getDescriptor());
+            operations.push(method, apply.operation());
             method.visitVarInsn(Opcodes.LLOAD, variable(apply.left()));
             method.visitVarInsn(Opcodes.LLOAD, variable(apply.right()));
             method.visitMethodInsn(Opcodes.INVOKEINTERFACE, OPERATION.getInternalName(), "applyAsLong", "(JJ)J", true);
@@ -144,10 +137,6 @@ final class ReducerCode {
         return REGISTERS + 2 * register;
     }
 
-    private static String field(int operation) {
-        return "operation" + operation;
-    }
-
     private static void end(MethodVisitor method) {
         method.visitMaxs(0, 0);
         method.visitEnd();
@@ -158,35 +147,6 @@ final class ReducerCode {
         MethodVisitor reduce = writer.visitMethod(0, "reduce", REDUCE, null, null);
         continueWith(reduce, root, 1);
         end(reduce);
-        MethodVisitor constructor = writer.visitMethod(0, "<init>", "()V", null, null);
-        constructor.visitVarInsn(Opcodes.ALOAD, 0);
-        constructor.visitMethodInsn(Opcodes.INVOKESPECIAL, SUPERCLASS, "<init>", "()V", false);
-        constructor.visitInsn(Opcodes.RETURN);
-        end(constructor);
-        addFields();
-        return (WordReducer)
-                TemplateClass.instance(MethodHandles.lookup(), writer.toByteArray(), List.copyOf(operations));
-    }
-
-    private void addFields() {
-        MethodVisitor method = writer.visitMethod(Opcodes.ACC_STATIC, "<clinit>", "()V", null, null);
-        String lookup = Type.getDescriptor(MethodHandles.Lookup.class);
-        for (int index = 0; index < operations.size(); index++) {
-            writer.visitField(
-                    Opcodes.ACC_STATIC | Opcodes.ACC_FINAL, field(index), OPERATION.getDescriptor(), null, null);
-            method.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, Type.getInternalName(MethodHandles.class), "lookup", "()" + lookup, false);
-            method.visitLdcInsn(index);
-            method.visitLdcInsn(OPERATION);
-            method.visitMethodInsn(
-                    Opcodes.INVOKESTATIC,
-                    Type.getInternalName(TemplateClass.class),
-                    "constant",
-                    "(" + lookup + "ILjava/lang/Class;)Ljava/lang/Object;",
-                    false);
-            method.visitFieldInsn(Opcodes.PUTSTATIC, NAME, field(index), OPERATION.getDescriptor());
-        }
-        method.visitInsn(Opcodes.RETURN);
-        end(method);
+        return (WordReducer) operations.instance(writer, SUPERCLASS);
     }
 }

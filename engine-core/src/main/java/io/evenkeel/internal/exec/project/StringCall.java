@@ -13,7 +13,6 @@ import io.evenkeel.internal.vector.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ final class StringCall implements ColumnFunction {
     private final boolean isSecondWord;
 
     /** Null for an operator. Its kernel gets any string, and declines the row by declining that. */
-    private final MemoizedCall.@Nullable Operand method;
+    private final CallTree.@Nullable Operand method;
 
     private final DeclinedRows declined;
     private final VectorProgram program;
@@ -63,10 +62,19 @@ final class StringCall implements ColumnFunction {
         this.strings = compiler.word(TimeParsers.parserOf(call).operands().get(0));
         this.first = integer(compiler, call.operands(), 1);
         this.second = integer(compiler, call.operands(), 2);
-        this.method = call.method() == null ? null : MemoizedCall.invocation(compiler, call, UnaryOperator.identity());
+        this.method = call.method() == null ? null : interpreted(new CallTree(compiler, call));
         this.returnsStrings = call.type() == String.class;
         this.firstLetter =
                 call.name().equals("String.toUpperCase") ? 'a' : call.name().equals("String.toLowerCase") ? 'A' : 0;
+    }
+
+    private static CallTree.Operand interpreted(CallTree tree) {
+        CallTree.Operand call = tree.interpreted();
+        Vector[] inputs = new Vector[tree.width()];
+        return (registers, row) -> {
+            tree.gather(registers, inputs);
+            return call.get(inputs, row);
+        };
     }
 
     /** Returns null if it is no such operation. */

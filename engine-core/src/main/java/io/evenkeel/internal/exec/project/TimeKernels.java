@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -42,14 +43,32 @@ final class TimeKernels {
     RowForm compile(Expression expression) {
         List<Value> of = expression.operands();
         return switch (expression.signature()) {
-            case "Duration.between(Instant,Instant)" -> sum(Duration.class, of.get(1), -1, words(of.get(0)));
-            case "Instant.plus(Instant,Duration)" -> sum(Instant.class, of.get(0), 1, words(of.get(1)));
-            case "Instant.minus(Instant,Duration)" -> sum(Instant.class, of.get(0), -1, words(of.get(1)));
-            case "Instant.plus(Instant,long,ChronoUnit)" -> shifted(of, 1);
-            case "Instant.minus(Instant,long,ChronoUnit)" -> shifted(of, -1);
-            case "Instant.plusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), 1, seconds(of.get(1)));
-            case "Instant.minusSeconds(Instant,long)" -> sum(Instant.class, of.get(0), -1, seconds(of.get(1)));
-            case "ChronoUnit.between(ChronoUnit,Instant,Instant)" -> unitsBetween(of);
+            case "Duration.between(Instant,Instant)", "Duration.between(LocalDateTime,LocalDateTime)" ->
+                span(of.get(0), of.get(1));
+            case "Instant.plus(Instant,Duration)", "LocalDateTime.plus(LocalDateTime,Duration)" ->
+                shifted(of.get(0), 1, words(of.get(1)));
+            case "Instant.minus(Instant,Duration)", "LocalDateTime.minus(LocalDateTime,Duration)" ->
+                shifted(of.get(0), -1, words(of.get(1)));
+            case "Instant.plus(Instant,long,ChronoUnit)", "LocalDateTime.plus(LocalDateTime,long,ChronoUnit)" ->
+                shiftedBy(of, secondsOf(of.get(2)));
+            case "Instant.minus(Instant,long,ChronoUnit)", "LocalDateTime.minus(LocalDateTime,long,ChronoUnit)" ->
+                shiftedBy(of, -secondsOf(of.get(2)));
+            case "Instant.plusSeconds(Instant,long)", "LocalDateTime.plusSeconds(LocalDateTime,long)" ->
+                shiftedBy(of, 1);
+            case "Instant.minusSeconds(Instant,long)", "LocalDateTime.minusSeconds(LocalDateTime,long)" ->
+                shiftedBy(of, -1);
+            case "LocalDateTime.plusMinutes(LocalDateTime,long)" -> shiftedBy(of, 60);
+            case "LocalDateTime.minusMinutes(LocalDateTime,long)" -> shiftedBy(of, -60);
+            case "LocalDateTime.plusHours(LocalDateTime,long)" -> shiftedBy(of, 3_600);
+            case "LocalDateTime.minusHours(LocalDateTime,long)" -> shiftedBy(of, -3_600);
+            case "LocalDateTime.plusDays(LocalDateTime,long)" -> shiftedBy(of, DAY_SECONDS);
+            case "LocalDateTime.minusDays(LocalDateTime,long)" -> shiftedBy(of, -DAY_SECONDS);
+            case "ChronoUnit.between(ChronoUnit,Instant,Instant)",
+                    "ChronoUnit.between(ChronoUnit,LocalDateTime,LocalDateTime)" ->
+                unitsBetween(of.get(1), of.get(2), secondsOf(of.get(0)));
+            case "Instant.until(Instant,Instant,ChronoUnit)",
+                    "LocalDateTime.until(LocalDateTime,LocalDateTime,ChronoUnit)" ->
+                unitsBetween(of.get(0), of.get(1), secondsOf(of.get(2)));
             case "Duration.compareTo(Duration,Duration)" -> order(words(of.get(0)), words(of.get(1)));
             case "Duration.toMinutes(Duration)" ->
                 new Column(ofWords(of.get(0), (seconds, nanos) -> seconds / 60), long.class);
@@ -88,6 +107,8 @@ final class TimeKernels {
             case "ChronoLocalDateTime.toEpochSecond(LocalDateTime,ZoneId)" -> new Column(epochSeconds(of), long.class);
             case "LocalDate.ofInstant(Instant,ZoneId)" -> date(day(localSeconds(of)));
             case "LocalDateTime.ofInstant(Instant,ZoneId)" -> localTime(localSeconds(of), words(of.get(0)));
+            case "LocalDateTime.toLocalTime(LocalDateTime)" ->
+                compiler.logical(LocalTime.class, words(of.get(0)).second(), -1);
             case "LocalDateTime.toLocalDate(LocalDateTime)" -> date(compiler.word(of.get(0)));
             case "LocalDateTime.getHour(LocalDateTime)" ->
                 new Column(ofWords(of.get(0), (day, nanos) -> nanos / (3_600 * SECOND_NANOS)), int.class);
@@ -108,28 +129,40 @@ final class TimeKernels {
         return (Logical) compiler.compile(time);
     }
 
-    private Logical seconds(Value number) {
-        return compiler.logical(Duration.class, compiler.word(number), program.constant(0));
+    /** Returns the seconds and nanoseconds of an instant, or of a local time as if it were in UTC. */
+    private Logical onTimeLine(Value timestamp) {
+        return timestamp.type() == Instant.class
+                ? words(timestamp)
+                : compiler.logical(
+                        Instant.class,
+                        ofWords(timestamp, (day, nanos) -> checked(day * DAY_SECONDS) + nanos / SECOND_NANOS),
+                        ofWords(timestamp, (day, nanos) -> nanos % SECOND_NANOS));
     }
 
-    /** Adds or subtracts an amount of a constant unit from seconds to days; returns null for any other. */
-    private @Nullable Logical shifted(List<Value> operands, int sign) {
-        long unit = secondsOf(operands.get(2));
+    private Logical span(Value start, Value end) {
+        return sum(Duration.class, onTimeLine(end), -1, onTimeLine(start));
+    }
+
+    private Logical shifted(Value timestamp, int sign, Logical duration) {
+        Logical instant = sum(Instant.class, onTimeLine(timestamp), sign, duration);
+        return timestamp.type() == Instant.class ? instant : localTime(instant.first(), instant);
+    }
+
+    /** Adds an amount of a unit of so many seconds to a timestamp; returns null if that is 0. */
+    private @Nullable Logical shiftedBy(List<Value> timestampAndAmount, long unit) {
         if (unit == 0) {
             return null;
         }
-        int seconds = program.mapWith(compiler.word(operands.get(1)), unit, Math::multiplyExact);
-        return sum(
-                Instant.class, operands.get(0), sign, compiler.logical(Duration.class, seconds, program.constant(0)));
+        int seconds = program.mapWith(compiler.word(timestampAndAmount.get(1)), unit, Math::multiplyExact);
+        return shifted(timestampAndAmount.get(0), 1, compiler.logical(Duration.class, seconds, program.constant(0)));
     }
 
-    /** Counts the whole such units between two instants. */
-    private @Nullable Column unitsBetween(List<Value> operands) {
-        long unit = secondsOf(operands.get(0));
+    /** Counts the whole such units between two timestamps. */
+    private @Nullable Column unitsBetween(Value start, Value end, long unit) {
         if (unit == 0) {
             return null;
         }
-        Logical span = sum(Duration.class, operands.get(2), -1, words(operands.get(1)));
+        Logical span = span(start, end);
         int whole = program.map(
                 span.first(), span.second(), (seconds, nanos) -> seconds < 0 && nanos > 0 ? seconds + 1 : seconds);
         return new Column(
@@ -156,8 +189,7 @@ final class TimeKernels {
     }
 
     /** Adds or subtracts two values of seconds and nanoseconds. */
-    private Logical sum(Class<?> type, Value instant, int sign, Logical right) {
-        Logical left = words(instant);
+    private Logical sum(Class<?> type, Logical left, int sign, Logical right) {
         int seconds = program.map(left.first(), right.first(), (one, other) -> checked(one) + sign * checked(other));
         int nanos = program.map(left.second(), right.second(), (one, other) -> one + sign * other);
         return compiler.logical(

@@ -97,7 +97,15 @@ final class VectorizedFunction implements ColumnFunction {
             return true;
         }
         Analysis analysis = LambdaAnalyzer.analyze(function, form);
-        return computed.types().size() <= MAX_COLUMNS && analysis.isRemovable() && !analysis.branches();
+        return computed.types().size() <= MAX_COLUMNS
+                && !analysis.branches()
+                && (analysis.isRemovable() || readsNestedRow(form, computed));
+    }
+
+    /** Such a row may be null, so the function may throw. But the JIT seldom eliminates its objects from the loop. */
+    private static boolean readsNestedRow(RowForm form, ComputedColumns computed) {
+        return form.parts().stream()
+                .anyMatch(part -> !part.shapes().isEmpty() && part.columns().intersects(computed.used()));
     }
 
     /**

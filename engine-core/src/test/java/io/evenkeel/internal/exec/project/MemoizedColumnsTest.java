@@ -126,8 +126,8 @@ final class MemoizedColumnsTest {
         assertThat(check(sales(1, id -> id < ROWS / 2 ? 0 : 1 << 15), month)).isEqualTo(ROWS);
         assertThat(check(sales(2, id -> id < ROWS / 2 ? 0 : -4_096), month)).isEqualTo(ROWS);
         assertThat(check(sales(4, id -> id < ROWS / 2 ? 0 : (id % 2) << 24), month))
-                .isBetween(1, ROWS / 2);
-        assertThat(check(sales(3, id -> 20 * id), month)).isBetween(1, ROWS * 3 / 4);
+                .isEqualTo(ROWS);
+        assertThat(check(sales(3, id -> 20 * id), month)).isEqualTo(ROWS);
     }
 
     @Test

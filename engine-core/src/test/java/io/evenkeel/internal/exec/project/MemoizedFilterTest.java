@@ -80,7 +80,8 @@ final class MemoizedFilterTest {
         assertThat(check(sales(1, id -> id < ROWS / 2 ? 0 : 1 << 15), filter)).isGreaterThan(ROWS / 2);
         assertThat(check(sales(2, id -> id < ROWS / 2 ? 0 : -4_096), filter)).isGreaterThan(ROWS / 2);
         assertThat(check(sales(3, id -> id < ROWS / 2 ? 0 : (id % 2) << 24), filter))
-                .isBetween(1, ROWS / 2);
+                .as("the date's method is then called for each row, but not the filter")
+                .isGreaterThan(ROWS / 2);
     }
 
     @Test

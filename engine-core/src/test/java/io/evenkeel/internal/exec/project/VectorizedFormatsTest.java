@@ -111,18 +111,10 @@ final class VectorizedFormatsTest {
                         .toInstant(ZoneOffset.ofHours(-3)),
                 hit -> Pair.of(Instant.ofEpochMilli(hit.id()), Instant.ofEpochSecond(hit.small())),
                 hit -> OffsetDateTime.parse(hit.stamp(), APACHE).toInstant(),
-                hit -> ZonedDateTime.parse(hit.stamp(), APACHE).getHour()));
-        assertThat(isVectorized(
-                        hits(),
-                        hit -> hit.time()
-                                .atZone(ZONE)
-                                .truncatedTo(ChronoUnit.HOURS)
-                                .toInstant()))
-                .isFalse();
-        assertThat(isVectorized(hits(), hit -> hit.time().atZone(ZONE).format(WITH_OFFSET)))
-                .isFalse();
-        assertThat(isVectorized(hits(), hit -> hit.time().atZone(ZoneOffset.UTC).format(ZONED)))
-                .isFalse();
+                hit -> ZonedDateTime.parse(hit.stamp(), APACHE).getHour(),
+                hit -> hit.time().atZone(ZONE).truncatedTo(ChronoUnit.HOURS).toInstant(),
+                hit -> hit.time().atZone(ZONE).format(WITH_OFFSET),
+                hit -> hit.time().atZone(ZoneOffset.UTC).format(ZONED)));
     }
 
     @ParameterizedTest
