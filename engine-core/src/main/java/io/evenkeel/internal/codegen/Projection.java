@@ -41,6 +41,9 @@ final class Projection {
 
     private boolean computes;
 
+    /** Whether a computed bean may be one of the input, which other parts of the result could refer to as well. */
+    private boolean choosesBean;
+
     private Projection(RowForm rows) {
         this.rows = rows;
     }
@@ -52,7 +55,7 @@ final class Projection {
         }
         Projection projection = new Projection(rows);
         RowForm form = projection.layout(function.result(), Object.class);
-        return projection.computes || repeatsBean(form) ? Optional.empty() : Optional.of(form);
+        return projection.computes || projection.repeatsBean(form) ? Optional.empty() : Optional.of(form);
     }
 
     /** Returns the layout of the key if a pure function returns pairs whose keys only rearrange immutable columns. */
@@ -84,7 +87,7 @@ final class Projection {
         findStrings(rows, passedOn, read);
         passedOn.and(used);
         passedOn.andNot(read);
-        return repeatsBean(form) ? Optional.empty() : Optional.of(form);
+        return projection.repeatsBean(form) ? Optional.empty() : Optional.of(form);
     }
 
     /** Finds the columns of strings, and those whose values the rows read themselves, as a {@code Row} converts them. */
@@ -105,9 +108,10 @@ final class Projection {
         }
     }
 
-    /** Returns whether a result refers to one bean twice, of which the form would create two. */
-    private static boolean repeatsBean(RowForm form) {
-        return form.beans().distinct().count() < form.beans().count();
+    /** Returns whether a result may refer to one bean twice, of which the form would create two. */
+    private boolean repeatsBean(RowForm form) {
+        return (choosesBean ? 1 : form.beans().distinct().count())
+                < form.beans().count();
     }
 
     private RowForm layout(Value value, Class<?> declared) {
@@ -303,10 +307,21 @@ final class Projection {
         return value instanceof Value.Instance created && created.isLocal() && RecordShape.isPlainBean(created.type());
     }
 
-    /** A record that turns out to be null fails the computation, whose rows are then processed one at a time. */
-    private static boolean isRecord(Value.Choice choice) {
-        return !choice.alternatives().contains(Value.Special.NULL)
-                && RecordLoops.of(choice.type()).isPresent();
+    /** Returns whether all alternatives are records or beans of one class. One that turns out to be null fails the computation, whose rows are then processed one at a time. */
+    private boolean isRecord(Value.Choice choice) {
+        if (choice.alternatives().contains(Value.Special.NULL)) {
+            return false;
+        }
+        boolean areBeans = RecordShape.isPlainBean(choice.type())
+                && choice.alternatives().stream().allMatch(this::isOfExactClass);
+        choosesBean |= areBeans;
+        return areBeans || RecordLoops.of(choice.type()).isPresent();
+    }
+
+    private boolean isOfExactClass(Value bean) {
+        RowForm form = bean instanceof Value.Input input ? rows.find(input) : null;
+        form = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
+        return bean instanceof Value.Struct || (form instanceof Struct && form.valueType() == bean.type());
     }
 
     private static boolean fits(RowForm form, Class<?> declared) {

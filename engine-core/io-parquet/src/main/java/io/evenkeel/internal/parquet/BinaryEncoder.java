@@ -73,8 +73,12 @@ final class BinaryEncoder extends ValueEncoder {
         plain.writeLong(low);
     }
 
-    /** Adds the non-null strings in a range, up to the first with an unpaired surrogate. Returns where it stopped. */
-    int addAll(FieldValues field, Dictionary strings, int from, int to) {
+    /**
+     * Adds the non-null strings in a range, up to the first with an unpaired surrogate. Returns where it stopped.
+     *
+     * @param offset by how much the ids of the strings are larger than the words of the values
+     */
+    int addAll(FieldValues field, Dictionary strings, int offset, int from, int to) {
         if (pending.size() > 1) {
             lookUpPending();
         }
@@ -84,7 +88,7 @@ final class BinaryEncoder extends ValueEncoder {
         int row = from;
         for (; row < to; row++) {
             if (!field.isNull(row)) {
-                int id = (int) field.first(row);
+                int id = (int) field.first(row) + offset;
                 if (!strings.isAscii(id)
                         && !Utf8Strings.isValid(strings.array(), strings.start(id), strings.start(id + 1))) {
                     break;

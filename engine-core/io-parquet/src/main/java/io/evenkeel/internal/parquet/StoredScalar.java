@@ -1,6 +1,7 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.text.WordText;
 import io.evenkeel.internal.record.DecimalType;
@@ -68,7 +69,7 @@ record StoredScalar(
             case DOUBLE -> primitives(PrimitiveTypeName.DOUBLE, null, value -> Double.doubleToLongBits((Double) value));
             case BIG_INTEGER -> decimals(DecimalType.MAX_PRECISION, 0, scale -> {});
             case BIG_DECIMAL -> bigDecimals(place, types);
-            case ENUM -> binaries(LogicalTypeAnnotation.enumType(), value -> Utf8.encode(((Enum<?>) value).name()));
+            case ENUM -> enums();
             case BYTES -> binaries(null, value -> (byte[]) value);
             case UUID -> types.isSparkCompatible() ? strings() : uuids();
             case LOCAL_DATE ->
@@ -130,7 +131,24 @@ record StoredScalar(
         };
         return new StoredScalar(PrimitiveTypeName.BINARY, 0, meaning, encoder, objects, (values, from, to) -> {
             Dictionary strings = values.strings();
-            return strings == null ? from : encoder.addAll(values, strings, from, to);
+            return strings == null ? from : encoder.addAll(values, strings, 0, from, to);
+        });
+    }
+
+    /** The names of the constants are a dictionary in the order of their ordinals. */
+    private static StoredScalar enums() {
+        StoredScalar named = binaries(LogicalTypeAnnotation.enumType(), value -> Utf8.encode(((Enum<?>) value).name()));
+        Dictionary names =
+                Dictionary.of(CodecRegistry.forImmutable(String.class).orElseThrow());
+        return new StoredScalar(named.physical, 0, named.meaning, named.encoder, named.objects, (values, from, to) -> {
+            for (int row = from; row < to && names.size() == 1; row++) {
+                if (values.value(row) instanceof Enum<?> constant) {
+                    for (Enum<?> each : constant.getDeclaringClass().getEnumConstants()) {
+                        names.add(each.name());
+                    }
+                }
+            }
+            return ((BinaryEncoder) named.encoder).addAll(values, names, 1, from, to);
         });
     }
 
