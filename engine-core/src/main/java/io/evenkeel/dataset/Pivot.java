@@ -8,6 +8,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -190,7 +191,7 @@ final class Pivot {
             return examples;
         }
 
-        /** Returns whether a cell has single values, or rows of such, of the same classes as the last one that was examined. */
+        /** Returns whether a cell has single values, or rows or records of such, of the same classes as the last one that was examined. */
         private boolean repeatsClasses(Cell cell) {
             return last != null
                     && isLike(cell.key(), last.key())
@@ -204,10 +205,14 @@ final class Pivot {
                     && row.schema().equals(known.schema())) {
                 return IntStream.range(0, row.schema().size()).allMatch(i -> isLike(row.get(i), known.get(i)));
             }
-            return value != null
-                    && other != null
-                    && value.getClass() == other.getClass()
-                    && ConstantClasses.isValue(value.getClass());
+            if (value == null || other == null || value.getClass() != other.getClass()) {
+                return false;
+            }
+            return ConstantClasses.isValueOrEnum(value.getClass())
+                    || (RecordShape.isPlain(value.getClass())
+                            && RecordShape.of(value.getClass()).components().stream()
+                                    .allMatch(part -> part.type().isPrimitive()
+                                            || isLike(part.valueOf(value), part.valueOf(other))));
         }
 
         @SuppressWarnings("NullAway") // a value may be null

@@ -64,6 +64,17 @@ class RowAggregatesTest extends SchemaRowsFixture {
                 .hasMessageContaining("column 'note' has the type String");
     }
 
+    record Slot(long day, Object label) {}
+
+    @Test
+    void aPivotByRecordsFindsTheTypeOfALateComponent() {
+        Dataset<Row> wide = session.range(0, 90)
+                .pivot(n -> new Slot(n, n == 70 ? (Object) 0.5 : (Object) n), n -> n % 2, Aggregators.count());
+
+        assertThat(wide.schema()).hasToString("(day Long, label Double, 0 Long, 1 Long)");
+        assertThat(wide.count()).isEqualTo(90);
+    }
+
     @Test
     void decimalsAndDoublesAreUnpivotedAsDoubles() {
         Schema schema = Schema.of().with("net", ColumnType.decimal(9, 2)).with("weight", ColumnType.DOUBLE);
