@@ -1,5 +1,5 @@
 # Read by builders that make artifacts from a git repository, such as JitPack.
 jdk:
-  - openjdk17
+  - openjdk25
 install:
   - mvn -B -ntp -Pquick install

@@ -42,6 +42,7 @@
   </modules>
 
   <properties>
+    <!-- The build needs JDK 25, but Spark loads these jars, and before Spark 4.2 it does not run on that. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time makes two builds of one commit equal. -->
@@ -49,46 +50,48 @@
     <!-- The archive and .ci/run build the Javadoc. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
-    <roaringbitmap.version>1.6.32</roaringbitmap.version>
-    <lz4-java.version>1.15.0</lz4-java.version>
-    <zstd-jni.version>1.6.0-1</zstd-jni.version>
+    <roaringbitmap.version>2.0.0</roaringbitmap.version>
+    <lz4-java.version>1.17.1</lz4-java.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <commons-math3.version>3.6.1</commons-math3.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.12</xz.version>
-    <asm.version>9.10.1</asm.version>
-    <kryo.version>5.6.2</kryo.version>
+    <xz.version>1.13</xz.version>
+    <asm.version>9.11.1</asm.version>
+    <kryo.version>5.7.1</kryo.version>
     <jackson-core.version>3.3.1</jackson-core.version>
-    <snappy-java.version>1.1.10.12</snappy-java.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <compress-lzf.version>1.2.1</compress-lzf.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <!-- The one that Spark 4.2 brings. -->
     <hadoop.version>3.5.0</hadoop.version>
     <iceberg.version>1.12.0</iceberg.version>
-    <delta.version>4.4.1</delta.version>
+    <delta.version>4.5.0</delta.version>
     <avro.version>1.12.2</avro.version>
     <!-- For those three and Hadoop, whose jars share a class path. -->
-    <jackson2.version>2.22.2</jackson2.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
-    <h2.version>2.5.252</h2.version>
-    <!-- The last for Java 17. -->
-    <derby.version>10.16.1.1</derby.version>
+    <h2.version>2.6.260</h2.version>
+    <derby.version>10.17.1.0</derby.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
-    <!-- Which JVM runs the tests; the profile jdk25 points it elsewhere. -->
+    <!-- The JDK for tests of Spark before 4.2 and of the launcher on Java 17. The default build does not need it. -->
+    <jdk17.home>/usr/lib/jvm/java-17-openjdk-amd64</jdk17.home>
+    <!-- The JVM that runs the tests, and the one for modules whose tests start such a Spark. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
+    <test.oldSparkJvm>${java.home}/bin/java</test.oldSparkJvm>
     <!-- The tags of the long suites, which the default build omits. The profile suite runs one of them. -->
     <test.longGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.longGroups>
     <test.excludedGroups>integration,${test.longGroups}</test.excludedGroups>
@@ -227,6 +230,22 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <!-- Used by commons-compress, Hadoop and Delta Lake. -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.22.0</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.23.0</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>
@@ -412,10 +431,10 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Modules that every job loads declare it: see Prelinker. Newer versions need Maven 3.9. -->
+          <!-- Modules that every job loads declare it: see Prelinker. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
           <executions>
             <execution>
               <id>prelink</id>
@@ -451,7 +470,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>one-of-each</id>
@@ -461,8 +480,11 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
                 <bannedDependencies>
                   <excludes>
                     <!-- Discontinued, CVE-2025-12183; at.yawk.lz4 is the maintained line. -->
@@ -508,23 +530,24 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
-          <argLine>${test.argLine} ${test.jit}</argLine>
+          <argLine>${test.argLine} ${test.jit} --enable-native-access=ALL-UNNAMED</argLine>
           <forkCount>${test.forks}</forkCount>
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <evenkeel.root>${maven.multiModuleProjectDirectory}</evenkeel.root>
+            <jdk17.home>${jdk17.home}</jdk17.home>
             <evenkeel.test.fullSize>${test.fullSize}</evenkeel.test.fullSize>
           </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -601,7 +624,8 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.evenkeel -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:AnnotateFormatMethod:OFF</arg>
+                <!-- The last three checks object to what tests do on purpose: they write comparators, formats and row classes as users do. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.evenkeel -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:InlineFormatString:OFF -Xep:ExposedPrivateType:OFF</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -637,6 +661,7 @@
       </modules>
       <properties>
         <test.groups>integration</test.groups>
+        <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <!-- As in bin/evenkeel, loading classes causes no full collections, and Netty does not load the flight recorder. -->
         <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Dio.netty.jfr.enabled=false</test.jit>
         <!-- Each fork would start its own server. -->
@@ -654,6 +679,7 @@
       </activation>
       <properties>
         <test.groups>${suite}</test.groups>
+        <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <test.jit/>
         <test.fullSize>true</test.fullSize>
         <test.forks>1</test.forks>
@@ -717,14 +743,16 @@
       </modules>
     </profile>
     <profile>
-      <!-- Runs the tests of a tree built on 17 on JDK 25: mvn verify -Pjdk25 -Djdk25.home=/path/to/jdk-25 -->
-      <id>jdk25</id>
+      <!-- Runs all tests on JDK 17: mvn verify -Pjdk17 -->
+      <id>jdk17</id>
       <modules>
         <module>perf</module>
       </modules>
       <properties>
-        <test.jvm>${jdk25.home}/bin/java</test.jvm>
-        <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow --enable-native-access=ALL-UNNAMED</test.argLine>
+        <test.jvm>${jdk17.home}/bin/java</test.jvm>
+        <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
+        <!-- The last for Java 17. -->
+        <derby.version>10.16.1.1</derby.version>
       </properties>
     </profile>
     <profile>

@@ -83,7 +83,7 @@
     <dependency>
       <groupId>org.apache.hadoop.thirdparty</groupId>
       <artifactId>hadoop-shaded-guava</artifactId>
-      <version>1.5.0</version>
+      <version>1.6.0</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -95,13 +95,13 @@
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-      <version>5.4.0</version>
+      <version>7.4.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-collections4</artifactId>
-      <version>4.4</version>
+      <version>4.6.0</version>
       <scope>runtime</scope>
     </dependency>
 

@@ -15,10 +15,10 @@
   <description>Apart from the core, so that nobody gets the libraries of Hadoop who does not ask for them.</description>
 
   <properties>
-    <hadoop-thirdparty.version>1.5.0</hadoop-thirdparty.version>
-    <aws.version>2.59.7</aws.version>
-    <kerby.version>2.0.3</kerby.version>
-    <s3proxy.version>3.0.0</s3proxy.version>
+    <hadoop-thirdparty.version>1.6.0</hadoop-thirdparty.version>
+    <aws.version>2.61.10</aws.version>
+    <kerby.version>2.1.2</kerby.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
     <test.forks>1</test.forks>
@@ -87,19 +87,19 @@
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-      <version>5.4.0</version>
+      <version>7.4.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-collections4</artifactId>
-      <version>4.4</version>
+      <version>4.6.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-configuration2</artifactId>
-      <version>2.10.1</version>
+      <version>2.15.1</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -118,7 +118,7 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-      <version>1.1</version>
+      <version>1.9</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -148,7 +148,7 @@
     <dependency>
       <groupId>org.glassfish.jersey.core</groupId>
       <artifactId>jersey-common</artifactId>
-      <version>2.46</version>
+      <version>2.48</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -319,7 +319,7 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>com.amazonaws</groupId>
+          <groupId>com.github.openstack4j.core</groupId>
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
@@ -431,7 +431,7 @@
                     <artifactItem>
                       <groupId>commons-logging</groupId>
                       <artifactId>commons-logging</artifactId>
-                      <version>1.3.0</version>
+                      <version>1.4.0</version>
                     </artifactItem>
                   </artifactItems>
                 </configuration>

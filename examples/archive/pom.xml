@@ -20,22 +20,12 @@
     <maven.install.skip>true</maven.install.skip>
     <archive.directory>${maven.multiModuleProjectDirectory}/target</archive.directory>
     <!-- Has the text of all licences that SPDX names. -->
-    <cyclonedx-core.version>9.0.5</cyclonedx-core.version>
+    <cyclonedx-core.version>13.5.0</cyclonedx-core.version>
   </properties>
 
   <!-- The versions in lib/, which are newer than those that Hadoop and Delta Lake declare. -->
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-lang3</artifactId>
-        <version>3.18.0</version>
-      </dependency>
-      <dependency>
-        <groupId>commons-codec</groupId>
-        <artifactId>commons-codec</artifactId>
-        <version>1.19.0</version>
-      </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
@@ -163,7 +153,6 @@
               <useRepositoryLayout>true</useRepositoryLayout>
               <useBaseVersion>true</useBaseVersion>
               <copyPom>true</copyPom>
-              <addParentPoms>true</addParentPoms>
               <outputDirectory>${project.build.directory}/repository</outputDirectory>
             </configuration>
           </execution>
@@ -241,7 +230,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Adds the BOM, the source and Javadoc jars, and the checksums that Maven verifies. -->
+            <!-- Adds the parent POM, the BOM, the source and Javadoc jars, and the checksums that Maven verifies. -->
             <id>complete-repository</id>
             <phase>prepare-package</phase>
             <goals>
@@ -251,6 +240,8 @@
               <target>
                 <property name="group" location="${project.build.directory}/repository/io/evenkeel"/>
                 <property name="built" location="${project.build.directory}" relative="true" basedir="${project.basedir}"/>
+                <copy file="${project.basedir}/../../pom.xml" overwrite="true"
+                      tofile="${group}/evenkeel-parent/${project.version}/evenkeel-parent-${project.version}.pom"/>
                 <copy file="${project.basedir}/../../scheduler/bom/pom.xml" overwrite="true"
                       tofile="${group}/evenkeel-bom/${project.version}/evenkeel-bom-${project.version}.pom"/>
                 <copy todir="${group}" overwrite="true">

@@ -87,19 +87,19 @@
         <dependency>
           <groupId>org.postgresql</groupId>
           <artifactId>postgresql</artifactId>
-          <version>42.7.13</version>
+          <version>42.7.15</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.mariadb.jdbc</groupId>
           <artifactId>mariadb-java-client</artifactId>
-          <version>3.5.3</version>
+          <version>4.0.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>com.mysql</groupId>
           <artifactId>mysql-connector-j</artifactId>
-          <version>9.3.0</version>
+          <version>26.10.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -15,7 +15,7 @@
   <description>Tests only, in the profile history-server: Apache Spark stays off everybody's class path.</description>
 
   <properties>
-    <spark.version>4.2.0</spark.version>
+    <spark.version>4.3.0</spark.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>

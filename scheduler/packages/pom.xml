@@ -15,7 +15,7 @@
   <description>For submit --packages. Apart from the launcher, so that no program gets Maven's libraries.</description>
 
   <properties>
-    <mima.version>2.4.34</mima.version>
+    <mima.version>2.4.48</mima.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
     <test.forks>1</test.forks>
@@ -27,7 +27,7 @@
       <dependency>
         <groupId>org.apache.httpcomponents</groupId>
         <artifactId>httpclient</artifactId>
-        <version>4.5.13</version>
+        <version>4.5.14</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -15,7 +15,7 @@
   <description>Tests only, on a real Spark: -Dspark.version=3.4.4 -Dspark.scala=2.12 takes another one.</description>
 
   <properties>
-    <spark.version>4.2.0</spark.version>
+    <spark.version>4.3.0</spark.version>
     <spark.scala>2.13</spark.scala>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>

@@ -15,7 +15,7 @@
   <description>Tests only, in the suite labelled: Apache Spark stays off everybody's class path.</description>
 
   <properties>
-    <spark.version>4.2.0</spark.version>
+    <spark.version>4.3.0</spark.version>
     <scala.version>2.13.18</scala.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>

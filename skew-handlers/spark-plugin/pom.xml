@@ -19,6 +19,7 @@
     <spark.version>3.4.4</spark.version>
     <spark.scala>2.12</spark.scala>
     <test.forks>1</test.forks>
+    <test.jvm>${test.oldSparkJvm}</test.jvm>
   </properties>
 
   <dependencies>
@@ -54,7 +55,7 @@
     <dependency>
       <groupId>io.trino.tpcds</groupId>
       <artifactId>tpcds</artifactId>
-      <version>1.4</version>
+      <version>1.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -8,8 +8,6 @@
   <logger name="org.apache" level="WARN"/>
   <logger name="software.amazon" level="WARN"/>
   <logger name="org.gaul" level="WARN"/>
-  <logger name="org.jclouds" level="WARN"/>
-  <logger name="jclouds" level="WARN"/>
   <root level="DEBUG">
     <appender-ref ref="stdout"/>
   </root>

@@ -196,6 +196,7 @@ public final class Schema implements Serializable {
         return other instanceof Schema that && hasColumns(that.columns);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private boolean hasColumns(Column[] others) {
         if (others == columns || others == lastEqual) {
             return true;

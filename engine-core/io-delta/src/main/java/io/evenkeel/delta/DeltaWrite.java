@@ -13,6 +13,7 @@ import io.delta.kernel.exceptions.MaxCommitRetryLimitReachedException;
 import io.delta.kernel.exceptions.TableAlreadyExistsException;
 import io.delta.kernel.expressions.Column;
 import io.delta.kernel.hook.PostCommitHook;
+import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.data.TransactionStateRow;
 import io.delta.kernel.internal.util.Utils;
 import io.delta.kernel.transaction.CreateTableTransactionBuilder;
@@ -154,8 +155,8 @@ final class DeltaWrite<R> {
         if (base.isPresent() && options.mode() == SaveMode.ERROR_IF_EXISTS) {
             throw new EngineException(ErrorCode.OUTPUT_EXISTS, log.title() + " exists; set a mode()");
         }
-        boolean isDone = base.flatMap(
-                        snapshot -> runName.flatMap(name -> snapshot.getLatestTransactionVersion(log.engine(), name)))
+        boolean isDone = base.flatMap(snapshot -> runName.flatMap(
+                        name -> ((SnapshotImpl) snapshot).getLatestTransactionVersion(log.engine(), name)))
                 .isPresent();
         return run.recover(position -> isDone) || isDone;
     }
@@ -238,8 +239,10 @@ final class DeltaWrite<R> {
     }
 
     private static Set<Integer> leftOut(Optional<Snapshot> base, DeltaLayout layout) {
-        boolean storesPartitionColumns = base.filter(snapshot ->
-                        snapshot.getProtocol().getReaderAndWriterFeatures().contains("materializePartitionColumns"))
+        boolean storesPartitionColumns = base.filter(snapshot -> ((SnapshotImpl) snapshot)
+                        .getProtocol()
+                        .getReaderAndWriterFeatures()
+                        .contains("materializePartitionColumns"))
                 .isPresent();
         return storesPartitionColumns ? Set.of() : Set.copyOf(layout.sourceIds());
     }

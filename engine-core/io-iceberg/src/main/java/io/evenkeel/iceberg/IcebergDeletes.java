@@ -72,7 +72,7 @@ record IcebergDeletes(List<PositionDeletes> positions, List<EqualityDeletes> equ
         private TableSchema keySchema(List<Integer> ids) {
             Schema schema = table.schemas().values().stream()
                     .filter(each -> ids.stream().allMatch(id -> each.findField(id) != null))
-                    .max(Comparator.comparing(Schema::schemaId))
+                    .max(Comparator.comparingInt(Schema::schemaId))
                     .orElseThrow(() -> new IllegalArgumentException("equality deletes name the unknown fields " + ids));
             return IcebergTypes.schema(TypeUtil.select(schema, Set.copyOf(ids)), table);
         }

@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +138,7 @@ final class TransactionEnd {
                         && producer.currentTransactionStartOffset().isPresent()
                         && producer.producerEpoch() <= ended)
                 .forEach(producer -> left.add(new LeftOpen(partition, producer))));
-        return left;
+        return Collections.unmodifiableList(left);
     }
 
     private static void end(Admin admin, String id, TransactionDescription last, List<LeftOpen> left)

@@ -138,7 +138,7 @@ final class BlockTable {
             victim.memory().setDropping(true);
             victim.memory().pin();
         });
-        return victims;
+        return List.copyOf(victims);
     }
 
     private static boolean belongsTo(StoredBlock block, @Nullable NodeId dataset) {
@@ -222,7 +222,7 @@ final class BlockTable {
                 leftovers.add(leftoversOf(block));
             }
         }
-        return leftovers;
+        return List.copyOf(leftovers);
     }
 
     private static Leftovers leftoversOf(StoredBlock block) {

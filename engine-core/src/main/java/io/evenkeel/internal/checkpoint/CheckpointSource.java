@@ -55,7 +55,7 @@ public final class CheckpointSource implements RowSource<Object> {
         this.rows = parts.stream().mapToLong(WrittenPart::records).sum();
         this.parts = parts.stream()
                 .map(WrittenPart::published)
-                .sorted(Comparator.comparing(part -> part.partition().value()))
+                .sorted(Comparator.comparingInt(part -> part.partition().value()))
                 .toList();
     }
 
@@ -68,7 +68,7 @@ public final class CheckpointSource implements RowSource<Object> {
         List<WrittenPart> parts = new ArrayList<>();
         FilePath directory = null;
         List<FilePiece> files = InputListing.list(path).stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                                 (FilePiece file) -> file.path().toString().length())
                         .thenComparing(FilePiece::path))
                 .toList();

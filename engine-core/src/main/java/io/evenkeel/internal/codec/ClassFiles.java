@@ -50,6 +50,7 @@ public final class ClassFiles {
                 && site.bsm.getName().equals("metafactory");
     }
 
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     public static boolean isJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }

@@ -159,6 +159,7 @@ public final class CodecRegistry {
         return chosenFor(value, CHOSEN_DEPTH, false);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private Codec<Object> chosenFor(@Nullable Object value, int depth, boolean isForBatches) {
         if (value == null) {
             return tagged;
@@ -398,6 +399,7 @@ public final class CodecRegistry {
         return other == null ? codec : other;
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private Codec<Object> rebuild(String descriptor) {
         if (descriptor.startsWith(NullableCodec.PREFIX)) {
             return new NullableCodec(fromDescriptor(descriptor.substring(NullableCodec.PREFIX.length())));

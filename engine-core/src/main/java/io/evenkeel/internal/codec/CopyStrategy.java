@@ -210,6 +210,7 @@ record CopyStrategy(
     }
 
     /** Fields of the JDK count as inaccessible even where its modules are opened: some hold native addresses. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static boolean isAccessible(Field field) {
         ClassLoader loader = field.getDeclaringClass().getClassLoader();
         return loader != null && loader != ClassLoader.getPlatformClassLoader() && field.trySetAccessible();

@@ -170,6 +170,7 @@ public final class DecimalWords {
      * @param scale the scale of the decimal, which may differ from {@code digits} by trailing zeros
      * @return false if it has no words
      */
+    @SuppressWarnings("LoopConditionChecker") // the condition only guards the entry; the body returns
     public static boolean store(
             long high, long low, int digits, int scale, long[] unscaled, long[] scaleWords, int position) {
         for (int stored = firstStoredScale(scale); scale <= MAX_SCALE; stored = nextStoredScale(stored, scale)) {
@@ -216,6 +217,7 @@ public final class DecimalWords {
     private record Words(long unscaled, long scaleWord) {}
 
     /** Returns the words of a decimal whose scale is above {@link #MAX_PLAIN_SCALE}; null if it has none. */
+    @SuppressWarnings("LoopConditionChecker") // the condition only guards the entry; the body returns
     private static @Nullable Words longScaleWords(BigDecimal decimal) {
         int scale = decimal.scale();
         BigInteger integer = decimal.unscaledValue();

@@ -24,6 +24,7 @@ final class DescriptorCache {
         this.registry = registry;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     void write(Codec<Object> codec, ByteWriter out) {
         int slot = System.identityHashCode(codec) & (SLOTS - 1);
         Entry known = byHash[slot];

@@ -125,6 +125,7 @@ abstract class KeyShape {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // only the same object counts
         boolean equal(Object value, Object other) {
             return value == other;
         }

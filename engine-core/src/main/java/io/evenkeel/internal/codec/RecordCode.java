@@ -89,6 +89,7 @@ public final class RecordCode {
     }
 
     /** Classes of different loaders have no host, because it might resolve the names of their components to other classes. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static @Nullable Lookup hostOf(List<RecordShape> rows) {
         RecordShape widest = null;
         for (RecordShape shape : rows) {
@@ -321,6 +322,7 @@ public final class RecordCode {
     }
 
     /** Emits the creation of a record through a handle that has the type of the canonical constructor. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void makeRecord(
             MethodVisitor code, RecordShape shape, MethodHandle constructor, ObjIntConsumer<MethodVisitor> components) {
         MethodType type = constructor.type();

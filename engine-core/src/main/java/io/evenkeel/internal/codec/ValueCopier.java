@@ -184,6 +184,7 @@ public final class ValueCopier {
     }
 
     /** Replaces the elements by copies; returns whether any of them is a new object. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     boolean copyInPlace(@Nullable Object[] elements) {
         boolean changed = false;
         for (int i = 0; i < elements.length; i++) {
@@ -194,7 +195,7 @@ public final class ValueCopier {
         return changed;
     }
 
-    @SuppressWarnings("NullAway") // a pair may hold nulls
+    @SuppressWarnings({"NullAway", "ReferenceEquality"}) // a pair may hold nulls; only the same object counts
     private Object copyRecord(Object record) {
         if (record instanceof Pair<?, ?> pair) {
             Object key = copyPart(pair.key());

@@ -47,6 +47,7 @@ public final class FormInference {
         return row != null && with(form, row, Object.class, 0) instanceof Struct both ? numbered(both) : null;
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private static RowForm with(RowForm form, @Nullable Object value, Class<?> declared, int depth) {
         if (declared.isPrimitive()) {
             return new Column(0, declared);

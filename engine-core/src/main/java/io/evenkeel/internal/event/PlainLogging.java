@@ -13,6 +13,7 @@ public final class PlainLogging {
     private PlainLogging() {}
 
     /** Installs them as SLF4J's provider, if there is no other and SLF4J is not initialized yet. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     public static synchronized void useIfNothingIsChosen() {
         ClassLoader loader = LoggerFactory.class.getClassLoader();
         if (loader == null

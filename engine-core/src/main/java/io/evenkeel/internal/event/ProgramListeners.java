@@ -85,6 +85,7 @@ final class ProgramListeners implements AutoCloseable {
         known.stream().filter(listener::equals).findFirst().ifPresent(this::forget);
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private synchronized void forget(EventListener listener) {
         List<EventListener> fewer = new ArrayList<>(listeners);
         for (int i = 0; i < fewer.size(); i++) {
@@ -161,6 +162,7 @@ final class ProgramListeners implements AutoCloseable {
     }
 
     /** Returns false if the listener was removed meanwhile. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private synchronized boolean begin(EventListener listener) {
         running = listener;
         runningSinceNanos = System.nanoTime();

@@ -231,6 +231,7 @@ final class PackedKeys {
         packing = wanted;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void repack(KeyPacking wanted, int capacity, boolean usesArray) {
         KeyPacking before = packing;
         long[][] keysBefore = keys;

@@ -71,7 +71,7 @@ final class BeanPaths {
     private boolean advance() {
         passed = 0;
         while (!remaining.isEmpty()) {
-            int left = remaining.remove(remaining.size() - 1);
+            int left = remaining.remove(/* index */ remaining.size() - 1);
             if (left > 0) {
                 remaining.add(left - 1);
                 return true;

@@ -79,6 +79,7 @@ public final class ClassScopedCache<V> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static Class<?> owner(@Nullable Object part, Class<?> soFar) {
         if (part instanceof Class<?> type) {
             boolean isSameLoader = type.getClassLoader() == soFar.getClassLoader();
@@ -100,6 +101,7 @@ public final class ClassScopedCache<V> {
     }
 
     /** The engine's loader and its parents outlive the cache, so any other loader ranks below them, whatever its parent is. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static int depth(Class<?> type) {
         for (ClassLoader own = ClassScopedCache.class.getClassLoader(); own != null; own = own.getParent()) {
             if (own == type.getClassLoader()) {

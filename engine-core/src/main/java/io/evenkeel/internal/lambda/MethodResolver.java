@@ -83,6 +83,7 @@ final class MethodResolver {
     }
 
     /** A package-private method is overridden directly only from its own run-time package. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static boolean certainlyOverrides(Method found, Method resolved) {
         Class<?> below = found.getDeclaringClass();
         Class<?> above = resolved.getDeclaringClass();

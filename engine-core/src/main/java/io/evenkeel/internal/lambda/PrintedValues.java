@@ -37,7 +37,7 @@ final class PrintedValues {
                 printed.add(arguments.get(i));
             }
         }
-        return printed;
+        return List.copyOf(printed);
     }
 
     /** Records what a pure method of the JDK does with the elements of local arrays and lists. */

@@ -85,6 +85,7 @@ public final class TaskMemory implements AutoCloseable {
         return granted;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private boolean isSpillForced(MemoryConsumer asking) {
         int interval = manager.forcedSpillInterval();
         return interval > 0
@@ -236,6 +237,7 @@ public final class TaskMemory implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void spillAllBut(@Nullable MemoryConsumer spared) throws IOException {
         for (MemoryConsumer consumer : List.copyOf(held.keySet())) {
             Long bytes = held.get(consumer);
@@ -289,6 +291,7 @@ public final class TaskMemory implements AutoCloseable {
      * measured, because a consumer that falsely reported progress would be asked forever. If other tasks are waiting,
      * consumers of the other kind of memory are asked too: those tasks may wait for that kind while they hold this one.
      */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private boolean spillOne(long wanted, MemoryConsumer asking) throws IOException {
         return spillAny(consumer -> consumer != asking && consumer.mode() == asking.mode(), wanted)
                 || spill(asking, wanted)

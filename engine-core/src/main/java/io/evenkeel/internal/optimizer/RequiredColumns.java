@@ -15,6 +15,7 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.UnionNode;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,7 @@ final class RequiredColumns {
                 found.put(node, rows.selection(ofValues).orElse(SameValue.function()));
             });
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /** Returns what an exchange reads of its values if it passes them on, or some of them, unchanged. */

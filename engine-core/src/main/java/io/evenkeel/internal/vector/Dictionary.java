@@ -136,6 +136,7 @@ public final class Dictionary {
     }
 
     /** Returns whether all entries are stored as the given codec encodes them. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public boolean isEncodedBy(Codec<Object> other) {
         return !hasUnencoded
                 && (size == 1
@@ -402,6 +403,7 @@ public final class Dictionary {
     }
 
     /** Ends the entry that was written to {@link #out}. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private int endWritten() {
         if (bytes != out.array()) {
             bytes = out.array();

@@ -204,6 +204,7 @@ final class KeyKindsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void groupsAreThoseOfALinearSearchWhileTheTableWidens() {
         Seeds.each("KeyKindsTest", 90, seed -> {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);

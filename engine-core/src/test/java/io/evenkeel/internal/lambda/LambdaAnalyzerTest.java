@@ -34,7 +34,7 @@ class LambdaAnalyzerTest {
         }
     }
 
-    record Order(long id, String country, @Override double discount, Object tag)
+    record Order(long id, String country, double discount, Object tag)
             implements Priced, Comparable<Order>, Iterable<String> {
         @Override
         public int compareTo(Order other) {

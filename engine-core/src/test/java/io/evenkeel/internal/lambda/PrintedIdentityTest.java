@@ -48,6 +48,7 @@ final class PrintedIdentityTest {
     }
 
     @Test
+    @SuppressWarnings("HashCodeInObjectsHash") // as users write it
     void printingAnIdentityIsImpure() {
         List<SerializableFunction<String, ?>> functions = List.of(
                 text -> "" + listOf(array(text)),

@@ -46,6 +46,7 @@ final class SpareArraysTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void anArrayIsUsedAgainWhenItsTaskHasEnded() throws IOException {
         byte[] first;
         try (TaskMemory task = task(0)) {

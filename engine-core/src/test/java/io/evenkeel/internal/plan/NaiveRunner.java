@@ -24,6 +24,7 @@ import io.evenkeel.internal.storage.CachedSize;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -358,7 +359,7 @@ public final class NaiveRunner implements PlanRunner, PlanRunnerFactory {
                 if (matches) {
                     first.forEach(left ->
                             second.forEach(right -> rows.add(new Pair<>(group.key(), new Pair<>(left, right)))));
-                    return rows;
+                    return Collections.unmodifiableList(rows);
                 }
                 if (type == JoinType.LEFT_OUTER || type == JoinType.FULL_OUTER) {
                     first.forEach(left -> rows.add(new Pair<>(group.key(), new Pair<>(left, null))));
@@ -368,7 +369,7 @@ public final class NaiveRunner implements PlanRunner, PlanRunnerFactory {
                 }
             }
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     @SuppressWarnings("NullAway") // values may be null

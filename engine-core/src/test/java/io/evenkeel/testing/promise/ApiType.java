@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -161,7 +162,7 @@ final class ApiType {
                 demands.add(EXTENDS + named(supertype, types));
             }
         });
-        return demands;
+        return Collections.unmodifiableSet(demands);
     }
 
     private boolean isImplemented(ApiMember demanded) {

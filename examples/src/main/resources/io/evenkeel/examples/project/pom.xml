@@ -10,7 +10,8 @@
 
   <properties>
     <evenkeel.version>0.1.0-SNAPSHOT</evenkeel.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- For a Spark cluster, set this to the version of Java that it runs on. -->
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -37,7 +38,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <!-- Builds an executable fat jar: java -jar target/my-report.jar -->

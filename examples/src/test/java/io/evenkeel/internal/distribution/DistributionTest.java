@@ -15,9 +15,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts {@code bin/evenkeel} in a distribution, mostly one whose path has spaces. */
@@ -108,10 +105,10 @@ final class DistributionTest {
     }
 
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_24)
-    void firstRunsSideBySideMakeOneArchiveThatLaterRunsUse() throws Exception {
+    void firstRunsOnJdk17SideBySideMakeOneArchiveThatLaterRunsUse() throws Exception {
         // A JVM takes classes from an archive only where their path needs no escape in a URL.
-        InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"));
+        InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"))
+                .with("JAVA_HOME", System.getProperty("jdk17.home"));
         Path archives = distribution.home().resolve("archives");
         List<Process> first = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -146,11 +143,10 @@ final class DistributionTest {
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
     @Test
     @Tag("slow")
-    @EnabledForJreRange(max = JRE.JAVA_24)
     void nothingIsCompiledWhileAnArchiveIsMade() throws Exception {
         Path commands = directory.resolve("commands");
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("evenkeel"))
-                .with("JAVA_HOME", recordingJdk("java.home", commands));
+                .with("JAVA_HOME", recordingJdk("jdk17.home", commands));
 
         assertThat(distribution
                         .run("example", "--master", "local-cluster[1,1,256]", "probe", "show")
@@ -165,11 +161,10 @@ final class DistributionTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "jdk25.home", matches = ".+")
     void jdk25StartsFromAnAheadOfTimeCacheUnlessAnOptionMayConflict() throws Exception {
         Path commands = directory.resolve("commands");
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("my evenkeel"))
-                .with("JAVA_HOME", recordingJdk("jdk25.home", commands));
+                .with("JAVA_HOME", recordingJdk("java.home", commands));
         Path archives = distribution.home().resolve("archives");
 
         Outcome first = distribution.run("example", "probe", "show");
@@ -191,14 +186,13 @@ final class DistributionTest {
 
     @Test
     @Tag("slow")
-    @EnabledForJreRange(max = JRE.JAVA_24)
     void anArchiveThatCantLieBesideTheJarsLiesInTheCache() throws Exception {
         Path cache = directory.resolve("cache");
         InstalledDistribution distribution = withoutArchives().with("XDG_CACHE_HOME", cache.toString());
 
         assertThat(distribution.run("example", "probe", "show").exitCode()).isZero();
 
-        assertThat(InstalledDistribution.files(cache.resolve("evenkeel"), ".jsa"))
+        assertThat(InstalledDistribution.files(cache.resolve("evenkeel"), ".aot"))
                 .hasSize(1);
     }
 

@@ -31,6 +31,7 @@ final class FailureReport {
     }
 
     /** Prints what is known about a failure. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void print(Throwable failure) {
         Throwable shown = Thrown.of(failure).printable();
         List<Throwable> chain = Thrown.causes(shown);

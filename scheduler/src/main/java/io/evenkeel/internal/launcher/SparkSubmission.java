@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -302,7 +303,7 @@ final class SparkSubmission {
                 .ifPresent(options -> command.addAll(List.of(options.strip().split("\\s+"))));
         command.addAll(
                 List.of("-cp", String.join(File.pathSeparator, classPath), "org.apache.spark.deploy.SparkSubmit"));
-        return command;
+        return Collections.unmodifiableList(command);
     }
 
     /**

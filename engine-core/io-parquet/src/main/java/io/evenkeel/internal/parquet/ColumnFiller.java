@@ -221,6 +221,7 @@ final class ColumnFiller {
         return plain.write(into, at, wanted);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a sentinel
     private int convertIds(NumberRuns ids, ComponentWriter into, int from, int rows, int present, int wanted) {
         ids.read(numbers, present);
         requireEntries(present);
@@ -233,6 +234,7 @@ final class ColumnFiller {
         return convertedEntries.write(numbers, wanted, bound, into, from);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a sentinel
     private boolean convertEntry(int row, ComponentWriter into, int position) {
         int id = numbers[row];
         boolean isNull = id == dictionary.starts().length;

@@ -187,7 +187,8 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
     }
 
     /** @param goesOn whether to continue with the next part at the end of one, instead of returning null */
-    @SuppressWarnings("unchecked") // the rows have the shape that was asked for
+    @SuppressWarnings({"unchecked", "ReferenceEquality"
+    }) // the rows have the shape that was asked for; compared with a sentinel
     private @Nullable R next(boolean goesOn) throws IOException {
         while (rows != null || (goesOn && parts.hasNext())) {
             RowGroupRows current = rows;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,6 @@ public record TableFile(
             parts.add(
                     new TableFile(location, from, Math.min(end, from + length), size, constants, deletes, matchesAll));
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 }

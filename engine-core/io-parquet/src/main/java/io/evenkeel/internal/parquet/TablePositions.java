@@ -17,7 +17,7 @@ final class TablePositions implements PositionedRows {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the rows are lists
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // the rows are lists; compared with a sentinel
     public @Nullable List<@Nullable Object> next() throws IOException {
         while (open != null || parts.hasNext()) {
             RowGroupRows rows = open;

@@ -166,6 +166,7 @@ final class ColumnKeys {
     }
 
     /** Computes the keys whose numbers are new, and copies all others from the memo. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private @Nullable Batch lookUp(Object numbering, RowValues values) throws Exception {
         int count = values.size();
         if (memo == null || memo.numbering != numbering) {

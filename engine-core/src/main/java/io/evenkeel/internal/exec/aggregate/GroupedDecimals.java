@@ -120,6 +120,7 @@ final class GroupedDecimals extends GroupedWords {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         prefetch(groups, rows.size());
         LateValues late = rows.late(input);

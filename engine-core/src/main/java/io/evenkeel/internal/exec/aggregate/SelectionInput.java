@@ -62,6 +62,7 @@ final class SelectionInput {
     }
 
     /** Makes the other methods apply to rows like these. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     void prepare(ColumnRows values) {
         if (values.records() != prepared) {
             prepared = values.records();

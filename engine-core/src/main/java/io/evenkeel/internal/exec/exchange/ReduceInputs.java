@@ -187,7 +187,7 @@ public final class ReduceInputs {
                 from = end;
             }
         }
-        return ranges;
+        return List.copyOf(ranges);
     }
 
     /** Returns the views that a grouping processes in turn: the key ranges if that is the order of its groups. */

@@ -40,6 +40,7 @@ public record CachedBatch(RecordLoops loops, @Nullable PackedVector[] columns, i
      *
      * @param offered the loops of the last batch that the sink was offered, for which it has code already; null if there was none
      */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public boolean isColumnar(int position, @Nullable RecordLoops offered) {
         return loops == offered
                 || (size - position >= ColumnRows.FEWEST_ROWS && !loops.form().equals(CachedBatches.OPAQUE));

@@ -102,6 +102,7 @@ public final class CachedBatches {
      * Adds the rows of a batch that pass its pending filters, and returns their number. Returns -1 if they must be added one at a
      * time: a step cannot run on columns, or they are too few to start batches of their form.
      */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public int addAll(ColumnRows rows) throws FailedRowException {
         if (!rows.isLike(planned)) {
             planned = rows;

@@ -158,6 +158,7 @@ public final class ColumnRows {
     }
 
     /** Returns whether other rows have the same form and steps, so that the same loops apply. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public boolean isLike(@Nullable ColumnRows others) {
         return others != null
                 && others.steps == steps

@@ -40,6 +40,7 @@ final class ListEncoder implements CollectionEncoder {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public boolean encode(Vector column, int count) {
         Dictionary lists = column.dictionary();
         if (!(lists.listElements() instanceof ListElements child)) {

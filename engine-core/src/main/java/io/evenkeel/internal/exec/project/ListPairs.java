@@ -112,6 +112,7 @@ final class ListPairs extends ElementPairs {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     RowForm elementForm() {
         RecordLoops current = Objects.requireNonNull(elements).records();
         if (current != values) {

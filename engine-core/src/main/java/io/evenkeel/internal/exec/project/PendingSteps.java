@@ -22,6 +22,7 @@ final class PendingSteps extends AbstractList<RowWork.Step> {
     }
 
     /** Returns what {@link RecordLoops#steps} does. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     Optional<WorkLoops> loops(RecordLoops source, @Nullable RowAssembler assembler) {
         if (source != lastSource || assembler != lastAssembler) {
             lastLoops = source.steps(steps, assembler);

@@ -47,6 +47,7 @@ final class WordTests {
     }
 
     /** Returns the register of the sign of a difference, which is 2 for NaN. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private int order(RowForm left, RowForm right) {
         if (left instanceof RowForm.Column one && right instanceof RowForm.Column other) {
             boolean areDoubles = one.type() == double.class && other.type() == double.class;

@@ -123,6 +123,7 @@ final class LimitedGroups implements BatchSource {
         return leading.excluded() >= MIN_DROPPED_SHARE * testedRows;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private void add(Batch pairs, GroupByHash keys) throws Exception {
         ColumnRows rows = view.of(pairs.values());
         if (rows.records() != form) {

@@ -25,6 +25,7 @@ final class DecompressedFeed implements ByteFeed {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public int read(byte[] target, int offset, int length) throws IOException {
         try {
             if (unpacked == null) {

@@ -102,6 +102,7 @@ final class BoundColumns {
     }
 
     /** Validates the encoding of a pruned column, and returns the number of leading valid rows. */
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private int checkTexts(int component, int place, int count) {
         for (int row = 0; row < count; row++) {
             if (!Utf8Strings.isAscii(rows.bytes(), rows.start(place, row), rows.end(place, row))
@@ -133,6 +134,7 @@ final class BoundColumns {
     }
 
     /** Fills a column with a constant: a partition value from the file's path, or null. */
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private int fill(int component, ScanBatch into, int count) {
         Object value = parseSlowly(component, 0);
         if (value == ValueParser.REJECTED) {

@@ -132,7 +132,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         while (lines.get(lines.size() - 1).isBlank()) {
             lines.remove(lines.size() - 1);
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** Returns the separator that the first line names for spreadsheets, such as {@code sep=;}. */

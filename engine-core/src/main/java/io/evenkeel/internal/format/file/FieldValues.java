@@ -72,6 +72,7 @@ public final class FieldValues {
     }
 
     /** Replaces the values with those of other rows. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public void load(SelectedRows selected) {
         rows = selected;
         if (records != selected.records()) {

@@ -105,7 +105,7 @@ final class PathPattern {
                     .toList();
         }
         if (!seen.isEmpty()) {
-            return seen;
+            return List.copyOf(seen);
         }
         List<FileStatus> found = new ArrayList<>();
         for (FilePath path : reached) {
@@ -115,7 +115,7 @@ final class PathPattern {
             }
             path.store().look(path).ifPresent(found::add);
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static List<FileStatus> matches(FilePath directory, String name) throws IOException {
@@ -170,7 +170,7 @@ final class PathPattern {
         for (String choice : splitList(pattern.substring(open + 1, close))) {
             expanded.addAll(expand(pattern.substring(0, open) + choice + pattern.substring(close + 1)));
         }
-        return expanded;
+        return List.copyOf(expanded);
     }
 
     private static int unescaped(String text, char wanted, int from) {

@@ -96,6 +96,6 @@ public final class SplitPlan {
             pieces.add(file.part(start, end));
             start = end;
         }
-        return pieces;
+        return List.copyOf(pieces);
     }
 }

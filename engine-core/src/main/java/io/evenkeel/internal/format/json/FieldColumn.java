@@ -328,6 +328,7 @@ final class FieldColumn {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private @Nullable Object object(LinesAhead lines, int row) throws BadValueException {
         if (found.isNull(row)) {
             return source.isElement() ? null : source.record().absent(source.component());

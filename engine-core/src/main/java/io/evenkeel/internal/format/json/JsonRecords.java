@@ -90,6 +90,7 @@ final class JsonRecords<R> implements ScanRecords<R> {
     }
 
     /** Returns the row of a line; null if the line is blank or bad, or is read again with other boundaries. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private @Nullable R row(String line) {
         wasValid = false;
         if (line.isBlank()) {

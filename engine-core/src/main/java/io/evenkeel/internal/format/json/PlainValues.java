@@ -35,6 +35,7 @@ final class PlainValues {
     }
 
     /** Returns the end of a value of any type at the given nesting depth. */
+    @SuppressWarnings("LoopConditionChecker") // the condition only guards the entry; the body returns
     static int any(LinesAhead lines, int start, int depth) {
         byte[] bytes = lines.bytes();
         boolean isObject = bytes[start] == '{';

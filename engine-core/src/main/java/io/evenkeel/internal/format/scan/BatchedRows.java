@@ -168,6 +168,7 @@ public final class BatchedRows {
         return true;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private boolean deliverBatch(Sink<? super Object> sink, @Nullable ColumnSink columns) throws Exception {
         ColumnRows given = batch;
         if (given == null) {

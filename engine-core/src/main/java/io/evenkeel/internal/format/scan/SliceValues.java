@@ -130,6 +130,7 @@ public final class SliceValues {
         return distinct > LONG_SAMPLE && (areLong ? 3 * distinct > present : 4 * distinct > 3 * present);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private int parse(WordParser usual, ComponentWriter into, int at, int count) {
         quoting.unquote(slices, count);
         int unusual = 0;
@@ -148,6 +149,7 @@ public final class SliceValues {
     }
 
     /** Does the same as {@link #write} for values that are not needed; some may be written. */
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     int check(ComponentWriter into, int at, int count) {
         if (parser != null && into.isLogical()) {
             return parse(parser, into, at, count);
@@ -163,6 +165,7 @@ public final class SliceValues {
         return row;
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private boolean convert(int row, ComponentWriter into, int position) {
         Object value = slowParser.make(row);
         if (value != ValueParser.REJECTED) {
@@ -238,6 +241,7 @@ public final class SliceValues {
         return row;
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private boolean findOrAdd(int row, boolean validates) {
         int start = slices.starts()[row];
         int length = slices.lengths()[row];

@@ -77,6 +77,7 @@ public final class TextColumnParser {
         return from == count ? count : readNumbers(column, column.numbers(at, count), at, from, count);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared with a singleton
     private int readNumbers(ComponentWriter column, long[] words, int at, int from, int count) {
         int row = from;
         while (row < count) {

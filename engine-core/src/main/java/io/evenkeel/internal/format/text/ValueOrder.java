@@ -212,7 +212,9 @@ public final class ValueOrder {
         double right = isDouble ? another.doubleValue() : another.floatValue();
         if (left == right && Double.isInfinite(left)) {
             // A decimal that overflows is still finite.
-            return (left > 0 ? 1 : -1) * Boolean.compare(isFloating(one), isFloating(another));
+            return left > 0
+                    ? Boolean.compare(isFloating(one), isFloating(another))
+                    : Boolean.compare(isFloating(another), isFloating(one));
         }
         return left < right ? -1 : left > right ? 1 : 0;
     }

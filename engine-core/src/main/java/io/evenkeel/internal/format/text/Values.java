@@ -73,6 +73,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // only the same object counts
         public int sides(Object other) {
             int sides = mayBeNull ? NULL : 0;
             if (!mayBeThere) {

@@ -52,7 +52,7 @@ final class ZoneNames {
 
     private static final List<String> LONG_NAMES = IN_USE.keySet().stream()
             .filter(name -> name.contains(" "))
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
 
     /** A name in upper case. */
@@ -101,7 +101,7 @@ final class ZoneNames {
         }
         // A long name has several offsets only where the JDK keeps it for a zone that has left it.
         return meanings.values().stream()
-                .max(Comparator.comparing(List::size))
+                .max(Comparator.comparingInt(List::size))
                 .map(names -> names.stream()
                         .filter(each -> each.zone().equals(parsed))
                         .findFirst()

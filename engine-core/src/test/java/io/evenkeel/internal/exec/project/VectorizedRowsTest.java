@@ -141,6 +141,7 @@ final class VectorizedRowsTest {
     }
 
     @Test
+    @SuppressWarnings("HashCodeInObjectsHash") // the call is under test
     void aValueOfUnknownTypeMayBePassedToAnotherRowButNotHashedOrPrinted() {
         List<SerializableFunction<Row, ?>> functions = List.of(
                 row -> row.with("copy", ColumnType.STRING, row.get("shop")),

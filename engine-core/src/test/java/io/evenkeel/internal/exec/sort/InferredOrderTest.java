@@ -87,6 +87,7 @@ final class InferredOrderTest {
                     ? b.rank() == null ? 0 : 1
                     : b.rank() == null ? -1 : a.rank().compareTo(b.rank()));
 
+    @SuppressWarnings("CompareToZero") // users negate comparisons
     private static final List<SerializableComparator<Item>> BY_FIELDS = List.of(
             (a, b) -> Long.compare(b.id(), a.id()),
             (a, b) -> a.id() < b.id() ? -7 : a.id() > b.id() ? 7 : Double.compare(a.score(), b.score()),

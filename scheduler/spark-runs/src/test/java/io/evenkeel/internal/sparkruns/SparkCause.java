@@ -200,7 +200,7 @@ enum SparkCause {
             return Map.of("spark.memory.fraction", "0.02");
         }
 
-        /** With idle cores the stage would also have too few tasks. */
+        // With idle cores the stage would also have too few tasks.
         @Override
         int slots() {
             return 5;

@@ -99,11 +99,14 @@ public abstract class DriverRunner implements PlanRunner {
         }
     };
 
+    @SuppressWarnings("this-escape") // it runs only once it has been registered
     private final Thread hook = new Thread(this::shutDownSoon, "evenkeel-cleanup");
+
     private final boolean usesAuxiliaryStages;
     private boolean closed;
 
     /** Creates a runner that has no executors yet. */
+    @SuppressWarnings("this-escape") // the planner asks for the slots only when it plans a job
     protected DriverRunner(Configuration configuration, EventBus events, ClassLoader loader, AdaptiveRules rules) {
         this.configuration = configuration;
         this.events = events;

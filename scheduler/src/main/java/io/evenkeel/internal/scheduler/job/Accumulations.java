@@ -6,6 +6,7 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.stats.Accumulator;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ public final class Accumulations {
                 }
             }
         }
-        return unsettled;
+        return Collections.unmodifiableList(unsettled);
     }
 
     /** Forgets a result stage, of which no attempt will be accepted any more, and the map stages that were released. */

@@ -10,6 +10,7 @@ import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.plan.adapt.RuleOutcome;
 import io.evenkeel.internal.scheduler.task.Decision;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ public final class DecidedReads {
             lines.add("adapted: " + partitionsAre(decided.site().reducers()) + "read by " + plan.tasks() + " tasks");
         }
         plan.outcomes().forEach(outcome -> lines.add("  " + outcome));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static String partitionsAre(int count) {

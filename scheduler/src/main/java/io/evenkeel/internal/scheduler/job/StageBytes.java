@@ -17,6 +17,7 @@ import io.evenkeel.internal.task.TaskPayload;
 import io.evenkeel.stats.Accumulator;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ public final class StageBytes {
                 blocks.add(input.block(cache.dataset()));
             }
         }
-        return blocks;
+        return Collections.unmodifiableList(blocks);
     }
 
     /**
@@ -131,7 +132,7 @@ public final class StageBytes {
                 updates.add(new AccumulatorUpdate(accumulator.id(), accumulator.name(), amount));
             }
         }
-        return updates;
+        return Collections.unmodifiableList(updates);
     }
 
     /** Returns what the event log records of a successful attempt in addition to its {@link #updates}. */

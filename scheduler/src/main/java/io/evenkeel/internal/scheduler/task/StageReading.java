@@ -43,6 +43,7 @@ final class StageReading {
     /**
      * Returns whether siblings would now be split from other outputs than before; asked when all inputs are complete.
      */
+    @SuppressWarnings("ReferenceEquality") // a snapshot is replaced when it changes
     boolean isStale(MapOutputTracker tracker) {
         for (Map.Entry<ShuffleId, List<MapStatus>> entry : cutFrom.entrySet()) {
             List<MapStatus> now = tracker.get(entry.getKey()).snapshot();

@@ -161,6 +161,7 @@ final class TaskSet {
     }
 
     /** Returns its tasks' current inputs; the same map as long as no output has changed. */
+    @SuppressWarnings("ReferenceEquality") // a snapshot is replaced when it changes
     Map<ShuffleId, List<MapStatus>> inputs(MapOutputTracker tracker) {
         boolean same = inputs.size() == stage.spec().inputs().size();
         Map<ShuffleId, List<MapStatus>> current = new LinkedHashMap<>();

@@ -72,7 +72,7 @@ final class Script {
         Map<ShuffleId, ShuffleMapStage> producers = new LinkedHashMap<>();
         List<Integer> open = new ArrayList<>(List.of(inputs));
         while (!open.isEmpty()) {
-            ShuffleMapStage stage = Objects.requireNonNull(stages.get(open.remove(0)));
+            ShuffleMapStage stage = Objects.requireNonNull(stages.get(open.remove(/* index */ 0)));
             producers.put(stage.output(), stage);
             stage.inputs().forEach(input -> open.add(input.value()));
         }

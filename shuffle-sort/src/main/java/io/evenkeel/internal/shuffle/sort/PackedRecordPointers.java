@@ -37,6 +37,7 @@ final class PackedRecordPointers extends RecordPointers {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void sort() {
         long[] sorted = RadixSort.sort(pointers, scratch, count());
         if (sorted == scratch) {

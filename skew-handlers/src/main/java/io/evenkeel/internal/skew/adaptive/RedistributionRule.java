@@ -110,7 +110,7 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
             outcomes.add(new RuleOutcome(redistribution.name(), true, change, loads.describe(reducer)));
         }
         selected.sort(Comparator.comparingInt(HotPartition::reducer));
-        return selected;
+        return Collections.unmodifiableList(selected);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.evenkeel.internal.plan.adapt.ReadGroup;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.plan.adapt.RuleOutcome;
 import io.evenkeel.internal.shuffle.MapSpan;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -85,7 +86,7 @@ record SplitRule(AdaptiveSettings settings) {
                             load, input -> site.mayBeSplit(input, reducer), loads.levelOf(reducer, level), settings)
                     .ifPresent(cut -> cuts.put(reducer, cut)));
             if (cuts.values().stream().mapToDouble(Cut::again).sum() <= most) {
-                return cuts;
+                return Collections.unmodifiableMap(cuts);
             }
         }
         return Map.of();

@@ -9,6 +9,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,6 @@ record SpreadOperator<K, V>(
             int cell = isLeft ? grid.cell(line, copy) : grid.cell(copy, line);
             rows.add(new Pair<>(new SaltedKey(key, places.part(key, hash, grid, cell)), row.value()));
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class HadoopStore implements RemoteStore {
             }
         }
         found.sort(Comparator.comparing(FileStatus::path));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     @Override

@@ -22,8 +22,6 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
-import org.jclouds.blobstore.domain.StorageMetadata;
-import org.jclouds.blobstore.options.ListContainerOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +49,7 @@ class S3JobsTest {
     void start(@TempDir Path directory) throws Exception {
         scratch = directory;
         server = S3Server.start();
-        server.files().createContainerInLocation(null, "bucket");
+        server.files().createContainer("bucket");
         session = server.session(scratch);
     }
 
@@ -63,9 +61,7 @@ class S3JobsTest {
 
     /** The names of all files below a directory of the bucket. */
     private List<String> names(String directory) {
-        ListContainerOptions all = ListContainerOptions.Builder.recursive().prefix(directory + "/");
-        return server.files().list("bucket", all).stream()
-                .map(StorageMetadata::getName)
+        return server.keys("bucket", directory + "/").stream()
                 .map(name -> name.substring(directory.length() + 1))
                 .filter(name -> !name.isEmpty())
                 .sorted()
@@ -227,7 +223,7 @@ class S3JobsTest {
     @Test
     void writesWithoutMultipartUploads() {
         String setting = "spark.hadoop.fs.s3a.bucket.single.multipart.uploads.enabled";
-        server.files().createContainerInLocation(null, "single");
+        server.files().createContainer("single");
         System.setProperty(setting, "false");
         try {
             for (int rows : new int[] {9, 5}) {
@@ -240,25 +236,15 @@ class S3JobsTest {
         } finally {
             System.clearProperty(setting);
         }
-        assertThat(server.files().list("single", ListContainerOptions.Builder.recursive()))
-                .noneMatch(file -> file.getName().contains("_temporary"));
+        assertThat(server.keys("single", "")).noneMatch(key -> key.contains("_temporary"));
     }
 
     @Test
     void anOverwriteRemovesTheDirectoryMarkersOfOtherWriters() {
         for (String key : List.of("marked/year=1/", "marked/year=2/")) {
-            server.files()
-                    .putBlob(
-                            "bucket",
-                            server.files().blobBuilder(key).payload(new byte[0]).build());
+            server.put("bucket", key, new byte[0]);
         }
-        server.files()
-                .putBlob(
-                        "bucket",
-                        server.files()
-                                .blobBuilder("marked/year=2/a")
-                                .payload("x")
-                                .build());
+        server.put("bucket", "marked/year=2/a", new byte[] {'x'});
         sales().writeCsv("s3a://bucket/marked")
                 .partitionBy("day")
                 .overwrite(true)

@@ -2,31 +2,29 @@ package io.evenkeel.internal.storage.hadoop;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
-import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
-import org.gaul.s3proxy.nio2blob.TransientNio2BlobApiMetadata;
-import org.jclouds.ContextBuilder;
-import org.jclouds.blobstore.BlobStore;
-import org.jclouds.blobstore.BlobStoreContext;
-import org.jclouds.blobstore.domain.Blob;
-import org.jclouds.io.Payload;
-import org.jclouds.io.Payloads;
-import org.jclouds.rest.AuthorizationException;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.blobstore.BlobStore;
+import org.gaul.s3proxy.blobstore.S3Exceptions;
+import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A server with the protocol of S3 on this machine, with files in memory. Whoever starts it closes it. */
 final class S3Server implements AutoCloseable {
@@ -34,44 +32,42 @@ final class S3Server implements AutoCloseable {
     static final String KEY = "evenkeel-test";
     static final String SECRET = "hush-hush-hush";
 
-    private static final Pattern CHANGE = Pattern.compile("put|copy|remove|initiate|upload|complete");
+    private static final Pattern CHANGE = Pattern.compile("put|copy|remove|initiate|upload|complete|abort");
 
-    private final BlobStoreContext context;
+    private final BlobStore store;
     private final S3Proxy proxy;
     private final KillSwitch clients;
     private final AtomicInteger failingLists;
 
-    private S3Server(BlobStoreContext context, S3Proxy proxy, KillSwitch clients, AtomicInteger failingLists) {
+    private S3Server(BlobStore store, S3Proxy proxy, KillSwitch clients, AtomicInteger failingLists) {
         this.failingLists = failingLists;
         this.clients = clients;
-        this.context = context;
+        this.store = store;
         this.proxy = proxy;
     }
 
     static S3Server start() throws Exception {
-        BlobStoreContext context = ContextBuilder.newBuilder(new TransientNio2BlobApiMetadata())
-                .credentials("a", "b")
-                .buildView(BlobStoreContext.class);
+        BlobStore store = new TransientNio2BlobStore();
         KillSwitch clients = new KillSwitch();
         AtomicInteger failingLists = new AtomicInteger();
         S3Proxy proxy = S3Proxy.builder()
-                .blobStore(guarded(context.getBlobStore(), clients, failingLists))
+                .blobStore(guarded(store, clients, failingLists))
                 .endpoint(URI.create("http://127.0.0.1:0"))
                 .ignoreUnknownHeaders(true) // checksums of requests that delete
                 .awsAuthentication(AuthenticationType.AWS_V4, KEY, SECRET)
                 .build();
         proxy.start();
-        return new S3Server(context, proxy, clients, failingLists);
+        return new S3Server(store, proxy, clients, failingLists);
     }
 
     /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
     static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
         InvocationHandler handler = (self, method, arguments) -> {
-            if (startsChange(method, arguments) && clients.isDead()) {
-                throw new AuthorizationException("the process is dead");
+            if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
+                throw S3Exceptions.fromStatusCode(403);
             }
             if (method.getName().equals("list") && failingLists.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-                throw new IllegalArgumentException("answered with status 400");
+                throw S3Exceptions.invalidArgument("the listing is rejected");
             }
             receiveBodies(arguments);
             try {
@@ -86,37 +82,34 @@ final class S3Server implements AutoCloseable {
                 Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
     }
 
-    /**
-     * Reads the body of a request before the store sees it. S3 stores nothing of an incomplete body; S3Proxy's store is
-     * left with a partial file, on which all later listings fail.
-     */
+    /** Reads the body of a request before the store sees it, so that a slow client does not hold up the others. */
     private static void receiveBodies(Object[] arguments) {
         for (int i = 0; arguments != null && i < arguments.length; i++) {
-            if (arguments[i] instanceof Payload body) {
-                arguments[i] = received(body);
-            } else if (arguments[i] instanceof Blob blob) {
-                blob.setPayload(received(blob.getPayload()));
+            if (arguments[i] instanceof InputStream body) {
+                try {
+                    arguments[i] = new ByteArrayInputStream(body.readAllBytes());
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }
         }
     }
 
-    private static Payload received(Payload body) {
-        try (InputStream bytes = body.openStream()) {
-            ByteArrayOutputStream copy = new ByteArrayOutputStream();
-            bytes.transferTo(copy); // readAllBytes stops early: S3Proxy's stream returns -1 for a read of 0 bytes
-            Payload whole = Payloads.newByteArrayPayload(copy.toByteArray());
-            whole.setContentMetadata(body.getContentMetadata());
-            return whole;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Stores an object directly, as another writer would have. */
+    void put(String bucket, String key, byte[] content) {
+        PutObjectRequest request = PutObjectRequest.builder()
+                .bucket(bucket)
+                .key(key)
+                .contentLength((long) content.length)
+                .build();
+        store.putBlob(request, new ByteArrayInputStream(content));
     }
 
-    /** A request must fail as a whole: S3Proxy ends an initiation by writing a stub, and starts an abort by removing it. */
-    private static boolean startsChange(Method method, Object[] arguments) {
-        return CHANGE.matcher(method.getName()).lookingAt()
-                && !(arguments[1] instanceof Blob blob
-                        && blob.getMetadata().getName().matches("[0-9a-f-]{36}"));
+    /** Returns the keys of the objects with a prefix. */
+    List<String> keys(String bucket, String prefix) {
+        ListObjectsV2Request request =
+                ListObjectsV2Request.builder().bucket(bucket).prefix(prefix).build();
+        return store.list(request).contents().stream().map(S3Object::key).toList();
     }
 
     /** The number of next listings that are rejected. */
@@ -131,7 +124,7 @@ final class S3Server implements AutoCloseable {
 
     /** What it keeps, past the protocol. */
     BlobStore files() {
-        return context.getBlobStore();
+        return store;
     }
 
     /** How a user says where it is and who asks; nothing looks for credentials elsewhere. */
@@ -171,6 +164,6 @@ final class S3Server implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-        context.close();
+        store.close();
     }
 }

@@ -7,13 +7,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jclouds.blobstore.BlobStore;
-import org.jclouds.blobstore.domain.Blob;
-import org.jclouds.blobstore.domain.MultipartUpload;
-import org.jclouds.blobstore.options.PutOptions;
-import org.jclouds.io.Payloads;
+import org.gaul.s3proxy.blobstore.BlobStore;
+import org.gaul.s3proxy.blobstore.domain.MultipartUpload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /** The test server behaves as S3 does when a client dies in the middle of a request. */
 @Tag("integration")
@@ -23,18 +23,26 @@ class S3ServerTest {
     void anIncompleteBodyStoresNothing() throws Exception {
         try (S3Server server = S3Server.start()) {
             BlobStore store = S3Server.guarded(server.files(), new KillSwitch(), new AtomicInteger());
-            store.createContainerInLocation(null, "bucket");
-            Blob file = store.blobBuilder("file").payload(new Disconnected()).build();
-            MultipartUpload upload = store.initiateMultipartUpload("bucket", file.getMetadata(), PutOptions.NONE);
+            store.createContainer("bucket");
+            PutObjectRequest file =
+                    PutObjectRequest.builder().bucket("bucket").key("file").build();
+            MultipartUpload upload = store.initiateMultipartUpload(CreateMultipartUploadRequest.builder()
+                    .bucket("bucket")
+                    .key("file")
+                    .build());
+            UploadPartRequest part = UploadPartRequest.builder()
+                    .uploadId(upload.id())
+                    .partNumber(1)
+                    .build();
 
-            assertThatThrownBy(() -> store.putBlob("bucket", file)).hasRootCauseInstanceOf(EOFException.class);
-            assertThatThrownBy(() ->
-                            store.uploadMultipartPart(upload, 1, Payloads.newInputStreamPayload(new Disconnected())))
+            assertThatThrownBy(() -> store.putBlob(file, new Disconnected()))
+                    .hasRootCauseInstanceOf(EOFException.class);
+            assertThatThrownBy(() -> store.uploadMultipartPart(upload, part, new Disconnected()))
                     .hasRootCauseInstanceOf(EOFException.class);
 
             assertThat(store.listMultipartUploads("bucket")).hasSize(1);
             assertThat(store.listMultipartUpload(upload)).isEmpty();
-            assertThat(store.list("bucket")).noneMatch(entry -> entry.getName().startsWith("file"));
+            assertThat(server.keys("bucket", "file")).isEmpty();
         }
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 
 /** S3, by uploads that are completed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -32,7 +33,7 @@ class S3StoreTest extends StoreContract {
     @BeforeAll
     void start() throws Exception {
         server = S3Server.start();
-        server.files().createContainerInLocation(null, "contract");
+        server.files().createContainer("contract");
         server.settings(S3Server.SECRET).forEach(System::setProperty);
     }
 
@@ -43,14 +44,17 @@ class S3StoreTest extends StoreContract {
 
     @Override
     protected FilePath directory() {
-        server.files().clearContainer("contract"); // S3Proxy walks the whole bucket to list uploads
+        // S3Proxy walks the whole bucket to list uploads.
+        server.files()
+                .clearContainer(
+                        ListObjectsV2Request.builder().bucket("contract").build());
         return FilePath.of("s3a://contract/" + UUID.randomUUID());
     }
 
     @Test
     void theRootOfABucketIsReplacedOnlyIfItIsAnOutput(@TempDir Path scratch) {
-        server.files().createContainerInLocation(null, "shared");
-        server.files().createContainerInLocation(null, "output");
+        server.files().createContainer("shared");
+        server.files().createContainer("output");
         // S3Proxy stores the parts of uploads as objects in the root.
         String multipart = "spark.hadoop.fs.s3a.multipart.uploads.enabled";
         System.setProperty(multipart, "false");

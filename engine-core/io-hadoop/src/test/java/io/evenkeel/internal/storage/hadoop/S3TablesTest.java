@@ -27,7 +27,7 @@ class S3TablesTest {
     void tablesAreWrittenAndRead(@TempDir Path scratch) throws Exception {
         try (S3Server server = S3Server.start();
                 EngineSession session = server.session(scratch)) {
-            server.files().createContainerInLocation(null, "bucket");
+            server.files().createContainer("bucket");
             Dataset<Sale> first = session.of(List.of(new Sale(1, "a"), new Sale(2, "a")));
             Dataset<Sale> second = session.of(List.of(new Sale(2, "b")));
 

@@ -252,6 +252,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // compared with a sentinel
     public void launch(TaskDescription description) {
         TaskAttemptId attempt = description.attempt();
         synchronized (this) {

@@ -59,6 +59,7 @@ final class LevelledJoins extends Rule<SparkPlan> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     private static SparkPlan levelled(SparkPlan plan, long limit) {
         SQLConf conf = SQLConf.get().clone();
         conf.setConfString(SKEW_JOIN + "skewedPartitionFactor", String.format(Locale.ROOT, "%.1f", FACTOR));

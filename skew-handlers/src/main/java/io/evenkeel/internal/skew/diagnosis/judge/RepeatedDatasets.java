@@ -155,7 +155,7 @@ final class RepeatedDatasets {
         List<Integer> open =
                 new ArrayList<>(byId.keySet().stream().filter(cached::contains).toList());
         while (!open.isEmpty()) {
-            RddInfo rdd = byId.get(open.remove(open.size() - 1));
+            RddInfo rdd = byId.get(open.remove(/* index */ open.size() - 1));
             if (rdd != null && read.add(rdd.id())) {
                 open.addAll(rdd.parents());
             }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -28,7 +29,7 @@ public record SortKey(String expression, String direction) {
             keys.add(new SortKey(
                     key.group(1), key.group(2).replace("ASC NULLS FIRST", "ASC").replace("DESC NULLS LAST", "DESC")));
         }
-        return keys;
+        return Collections.unmodifiableList(keys);
     }
 
     /** Returns the key as part of an ORDER BY clause. */

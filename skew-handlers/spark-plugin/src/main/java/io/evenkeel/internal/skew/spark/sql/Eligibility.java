@@ -64,6 +64,7 @@ final class Eligibility {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // equal nodes are different inputs
     private static boolean reads(SparkPlan node, ShuffleInput input) {
         return Plans.nodes(node).anyMatch(each -> each == input.node());
     }

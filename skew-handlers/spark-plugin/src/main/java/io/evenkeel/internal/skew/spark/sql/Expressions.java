@@ -39,6 +39,7 @@ final class Expressions {
     }
 
     /** Replaces the topmost descendants for which a function returns another object. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     static Expression replace(Expression expression, UnaryOperator<Expression> replacement) {
         Expression replaced = replacement.apply(expression);
         return replaced != expression ? replaced : expression.mapChildren(child -> replace(child, replacement));

@@ -85,6 +85,7 @@ final class Region {
     }
 
     /** Returns the position of the input that a node is, or -1. Two inputs can be equal as plans. */
+    @SuppressWarnings("ReferenceEquality") // equal nodes are different inputs
     int indexOf(SparkPlan node) {
         return IntStream.range(0, inputs.size())
                 .filter(i -> inputs.get(i).node() == node)

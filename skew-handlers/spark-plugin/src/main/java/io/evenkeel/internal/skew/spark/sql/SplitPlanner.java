@@ -138,6 +138,7 @@ final class SplitPlanner {
     }
 
     /** Refines the grid of a key, always along the input where that helps most, until its tasks are small enough. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private List<List<Slice>> slices(Candidate key, double target) {
         int[] parts = new int[inputs];
         Arrays.fill(parts, 1);
