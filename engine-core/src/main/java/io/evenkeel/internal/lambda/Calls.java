@@ -32,6 +32,8 @@ import org.objectweb.asm.tree.MethodNode;
 /** Interprets calls: finds the target, then follows its bytecode or applies what is known about it. Confined to one thread. */
 final class Calls {
     private static final MethodType COMPARE = MethodType.methodType(int.class, Object.class, Object.class);
+    private static final MethodType SIZE = MethodType.methodType(int.class);
+    private static final MethodType GET = MethodType.methodType(Object.class, int.class);
 
     private static final int MAX_DEPTH = 40;
 
@@ -90,6 +92,12 @@ final class Calls {
         if (resolved == null) {
             return findings.unknown("calls " + owner.getSimpleName() + '.' + name, arguments, type.returnType());
         }
+        if (owner == List.class
+                && (name.equals("getFirst") || name.equals("getLast"))
+                && (findings.elementType(arguments.get(0)) != null
+                        || JdkCalls.isImmutableCollection(arguments.get(0)))) {
+            return endOf(arguments.get(0), name.equals("getLast"));
+        }
         if (ClassFiles.isJdk(resolved.getDeclaringClass())) {
             findings.passesOn(arguments);
         }
@@ -100,6 +108,20 @@ final class Calls {
         return opcode == Opcodes.INVOKESTATIC || opcode == Opcodes.INVOKESPECIAL
                 ? direct(resolved, arguments)
                 : virtual(resolved, arguments);
+    }
+
+    /** Interprets the first or last element of a list of the JDK as a call of {@code get}, which fails for the same lists. */
+    private Value endOf(Value list, boolean isLast) {
+        Value index = findings.captured(0, int.class);
+        if (isLast) {
+            Value size = invoke(Opcodes.INVOKEINTERFACE, List.class, "size", SIZE, List.of(list));
+            ExpressionBuilder expressions = findings.expressions();
+            Value last = expressions == null
+                    ? null
+                    : expressions.binary(Opcodes.ISUB, size, new Value.Constant(1, int.class));
+            index = last != null ? last : values.compute(int.class, size);
+        }
+        return invoke(Opcodes.INVOKEINTERFACE, List.class, "get", GET, List.of(list, index));
     }
 
     /** Interprets the call of a function of a functional interface. */
@@ -381,7 +403,7 @@ final class Calls {
 
     @CanIgnoreReturnValue
     private Value follow(Class<?> owner, String name, MethodType type, List<Value> arguments) {
-        Optional<Call> found = ClassFiles.code(owner, name, type.toMethodDescriptorString())
+        Optional<Call> found = PatternMatching.loweredCode(owner, name, type.toMethodDescriptorString())
                 .map(code -> new Call(code, List.copyOf(arguments)));
         Value known = found.map(results::get).orElse(null);
         if (known != null) {

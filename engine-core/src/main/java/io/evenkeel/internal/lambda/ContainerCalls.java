@@ -52,7 +52,8 @@ final class ContainerCalls {
     private static final Set<Class<?>> SEQUENCES = Set.of(ArrayList.class, LinkedList.class, ArrayDeque.class);
 
     /** The methods by which the elements of an input list are followed. None of them changes it. */
-    private static final Set<String> LIST_READERS = Set.of("iterator", "stream", "get", "size", "isEmpty", "subList");
+    private static final Set<String> LIST_READERS =
+            Set.of("iterator", "stream", "get", "getFirst", "getLast", "size", "isEmpty", "subList");
 
     private final Calls calls;
     private final Findings findings;

@@ -337,12 +337,15 @@ final class MethodInterpreter extends Interpreter<Value> {
         };
     }
 
-    /** In a trace, {@code instanceof} is a constant for a number, a string or another value of an exact class. */
+    /** In a trace, {@code instanceof} is a constant for a record, an enum constant or another value of an exact class. */
     private Value isInstance(Value value, TypeInsnNode test) {
         ExecutionPath path = findings.path;
         if (path == null
                 || path.expressions == null
-                || !(value == Special.NULL || ConstantClasses.isValue(value.type()))) {
+                || !(value == Special.NULL
+                        || value.type().isRecord()
+                        || value.type().isEnum()
+                        || ConstantClasses.isValue(value.type()))) {
             return new Computed(int.class);
         }
         boolean holds = ClassFiles.load(test.desc, owner).isAssignableFrom(value.type()) && !path.isNull(value);

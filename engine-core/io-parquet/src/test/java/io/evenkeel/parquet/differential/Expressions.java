@@ -136,6 +136,9 @@ final class Expressions {
         if (source.oneIn(8)) {
             return "invoke(" + functions.function("Row", "Long", body) + "(), @)";
         }
+        if (Runtime.version().feature() >= 25 && source.oneIn(5)) {
+            return source.declare("static long #(Row r) { return " + pattern(body) + "; }") + "(@)";
+        }
         String method = switch (source.below(10)) {
             case 0 -> "(Object o) { return o instanceof Row r ? " + body + " : 0; }";
             case 1 ->
@@ -155,5 +158,29 @@ final class Expressions {
             default -> "(Row r) { return " + body + "; }";
         };
         return source.declare("static long #" + method) + "(@)";
+    }
+
+    /** Matches the row {@code r} against patterns. No accessor throws, so none causes a {@code MatchException}. */
+    private String pattern(String body) {
+        String guard = condition("r", 0);
+        String other = number("r", 0);
+        return switch (source.below(6)) {
+            case 0 ->
+                "switch (r) { case Row(int a, _, _, _, _, Integer n) when n != null && n > a % 7 -> n + a;"
+                        + " case Row _ when " + guard + " -> " + other + "; case Row _ -> " + body + "; }";
+            case 1 ->
+                "switch (r.n()) { case null -> " + other + "; case 1, 2 -> 5; case Integer n when " + guard
+                        + " -> n; default -> " + body + "; }";
+            case 2 ->
+                "switch (r.s()) { case \"s1\" -> " + other + "; case String _ when " + guard
+                        + " -> 7; case \"s2\" -> 9; case String s -> s.length() + " + body + "; }";
+            case 3 ->
+                "switch (" + guard + " ? new Box(r) : (Object) new Tag(r)) {"
+                        + " case Box(Row(_, long b, _, _, String t, _), _) when t.equals(\"t1\") -> b;"
+                        + " case Tag(_, int low) when low > 2 -> low; case Box _ -> " + other + "; default -> " + body
+                        + "; }";
+            case 4 -> "new Box(r) instanceof Box(Row(int a, _, _, _, _, _), long n) && a > 40 ? n : " + body;
+            default -> "List.of(" + other + ", " + body + ")" + source.pick(".getFirst()", ".getLast()");
+        };
     }
 }
