@@ -46,7 +46,9 @@ final class ClosureCheck {
                     ErrorCode.FUNCTION_NOT_SERIALIZABLE,
                     site + ": the function can't be sent to tasks: " + path
                             + ". Copy what the function needs into a local variable of a serialisable type, make the"
-                            + " class Serializable, or create the object inside the function.",
+                            + " class Serializable, or create the object inside the function. A function that uses a"
+                            + " method or field of its enclosing object captures that object, unless the member is"
+                            + " static.",
                     e);
         }
     }

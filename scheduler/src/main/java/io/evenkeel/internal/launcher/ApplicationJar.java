@@ -3,8 +3,6 @@ package io.evenkeel.internal.launcher;
 import io.evenkeel.internal.config.EditDistance;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -24,9 +22,9 @@ final class ApplicationJar {
 
     private final ApplicationClassLoader classLoader;
     private final String mainClassName;
-    private final Method main;
+    private final MainMethod main;
 
-    private ApplicationJar(ApplicationClassLoader classLoader, String mainClassName, Method main) {
+    private ApplicationJar(ApplicationClassLoader classLoader, String mainClassName, MainMethod main) {
         this.classLoader = classLoader;
         this.mainClassName = mainClassName;
         this.main = main;
@@ -65,7 +63,7 @@ final class ApplicationJar {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(classLoader);
         try {
-            main.invoke(null, (Object) arguments);
+            main.invoke(arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause() == null ? e : e.getCause();
         } finally {
@@ -88,26 +86,23 @@ final class ApplicationJar {
         }
     }
 
-    private static Method mainMethod(ClassLoader classLoader, String className, Path jar) {
-        Method main;
+    private static MainMethod mainMethod(ClassLoader classLoader, String className, Path jar) {
         try {
-            main = Class.forName(className, false, classLoader).getMethod("main", String[].class);
+            return MainMethod.of(Class.forName(className, false, classLoader));
         } catch (ClassNotFoundException e) {
             String nearest = EditDistance.nearest(className, classNames(jar))
                     .map(name -> "; the nearest class there is " + name)
                     .orElse("");
             throw notFound("no class " + className + " in " + jar + nearest, e);
-        } catch (NoSuchMethodException e) {
-            throw notFound(className + " has no method 'public static void main(String[])'", e);
+        } catch (UnsupportedClassVersionError e) {
+            int running = Runtime.version().feature();
+            throw notFound(
+                    className + " is compiled for a newer Java than " + running + ": set JAVA_HOME to that JDK, or"
+                            + " compile with --release " + running + " (" + e.getMessage() + ")",
+                    e);
         } catch (LinkageError e) {
             throw notFound(className + " can't be loaded: " + e, e);
         }
-        if (!Modifier.isStatic(main.getModifiers()) || main.getReturnType() != void.class) {
-            throw notFound(className + " has a method main, but not 'public static void main(String[])'", null);
-        }
-        // The class itself need not be public.
-        main.setAccessible(true);
-        return main;
     }
 
     private static List<String> classNames(Path jar) {

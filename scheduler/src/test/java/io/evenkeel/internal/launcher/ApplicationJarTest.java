@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.testing.TestJars;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,17 +141,51 @@ final class ApplicationJarTest {
                         "    at app.Main.main(Main.java:1)");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "class Main { static void main() { ANSWER(\"called\"); } }",
+                "class Main { String text = \"called\"; void main() { ANSWER(text); } }",
+                "class Main { void main(String[] all) { ANSWER(all[0]); } public static void main() {} }",
+                "class Main { private void main(String[] all) {} protected void main() { ANSWER(\"called\"); } }",
+                "class Main { public static int main(String[] all) { return 0; } void main() { ANSWER(\"called\"); } }",
+                "abstract class Base { void main() { ANSWER(\"called\"); } } class Main extends Base {}",
+                "interface Job { default void main() { ANSWER(\"called\"); } } class Main implements Job {}"
+            })
+    void theMainMethodIsChosenAsInJava25(String source) throws IOException {
+        Path jar = new TestJars(directory)
+                .source("Main", source.replace("ANSWER(", "System.setProperty(\"" + ANSWER + "\", "))
+                .pack("app.jar");
+
+        assertThat(launcher.run("submit", "--class", "Main", jar.toString(), "called"))
+                .isZero();
+
+        assertThat(System.getProperty(ANSWER)).isEqualTo("called");
+    }
+
+    @Test
+    void aClassForANewerJavaIsExplained() throws IOException {
+        Path jar = program("app.Main", "").pack("app.jar");
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            byte[] code = Files.readAllBytes(files.getPath("app/Main.class"));
+            code[7] = 120; // the major version
+            Files.write(files.getPath("app/Main.class"), code);
+        }
+
+        notFound("is compiled for a newer Java than", "--class", "app.Main", jar.toString());
+    }
+
     @Test
     void missingJarsClassesAndMethodsAreNamed() throws IOException {
         Path jar = program("app.Main", "")
-                .source("app.Plain", "package app; public class Plain { public void main(String[] a) {} }")
+                .source("app.Plain", "package app; public class Plain { Plain(int n) {} void main() {} }")
                 .pack("app.jar");
         Path broken = Files.writeString(directory.resolve("broken.jar"), "no zip");
 
         notFound("names no main class: specify it with --class", jar.toString());
         notFound("no class app.Mian", "--class", "app.Mian", jar.toString());
         assertThat(launcher.err()).contains("nearest class there is app.Main");
-        notFound("has a method main, but not 'public static", "--class", "app.Plain", jar.toString());
+        notFound("needs a constructor without parameters", "--class", "app.Plain", jar.toString());
         notFound("has no method 'public static void main", "--class", "java.lang.String", jar.toString());
         notFound("can't be read as a jar", broken.toString());
         notFound("no such application jar", directory.resolve("none.jar").toString());
