@@ -11,13 +11,16 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.AbstractMap;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
+import java.util.Deque;
 import java.util.DoubleSummaryStatistics;
 import java.util.GregorianCalendar;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -38,6 +41,7 @@ final class JdkParts {
     private JdkParts() {}
 
     /** Returns the serializer of a class that holds other objects, or null. */
+    @SuppressWarnings("JdkObsolete") // the reversed view of a LinkedList is a LinkedList
     static @Nullable Serializer<?> ofContainer(Class<?> type) {
         if (type == Optional.class) {
             return new PartsSerializer<Optional<?>>(
@@ -46,6 +50,13 @@ final class JdkParts {
         }
         if (Map.Entry.class.isAssignableFrom(type)) {
             return ofEntry(type);
+        }
+        if (Deque.class.isAssignableFrom(type) && type.getSimpleName().startsWith("ReverseOrder")) {
+            return new PartsSerializer<Deque<?>>(
+                    Deque::toArray,
+                    parts -> List.class.isAssignableFrom(type)
+                            ? new LinkedList<>(Arrays.asList(parts))
+                            : new ArrayDeque<>(Arrays.asList(parts)));
         }
         if (JdkCollections.descriptor(type) != null && !JdkCollections.isWrapper(type)) {
             return Map.class.isAssignableFrom(type) ? ofMap() : ofCollection(List.class.isAssignableFrom(type));

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 /** A decoded value behaves as the original, or the value is rejected. */
 @SuppressWarnings("NullAway") // null is a value that codecs take
@@ -92,6 +95,21 @@ final class ValueRoundTripTest {
     void kryoKeepsEverySample() {
         SoftAssertions.assertSoftly(softly -> ValueSamples.all()
                 .forEach(sample -> NESTINGS.forEach(nesting -> check(softly, kryo, sample, nesting, false))));
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    @SuppressWarnings("JdkObsolete") // programs use LinkedList
+    void aReversedDequeBecomesAnIndependentOne() throws ReflectiveOperationException {
+        for (Deque<Integer> deque : List.of(new ArrayDeque<>(List.of(1, 2, 3)), new LinkedList<>(List.of(1, 2, 3)))) {
+            Object reversed = Deque.class.getMethod("reversed").invoke(deque);
+            for (Nesting nesting : NESTINGS) {
+                Object copy = nesting.unwrap().apply(copy(kryo, nesting.wrap().apply(reversed)));
+
+                assertThat(copy).as(nesting.name()).isExactlyInstanceOf(deque.getClass());
+                assertThat(((Deque<?>) copy).toArray()).as(nesting.name()).containsExactly(3, 2, 1);
+            }
+        }
     }
 
     @Test
