@@ -106,6 +106,8 @@ final class ClassArchive {
     private static void make(Path made, Function<Path, List<String>> command) throws IOException, InterruptedException {
         Path unfinished = made.resolveSibling(made.getFileName() + ".tmp");
         run(command.apply(unfinished));
+        // The JVM leaves the training data of a cache behind if it cannot create the cache.
+        Files.deleteIfExists(made.resolveSibling(unfinished.getFileName() + ".config"));
         if (Files.exists(unfinished)) {
             Files.move(unfinished, made, StandardCopyOption.ATOMIC_MOVE);
         }

@@ -136,9 +136,6 @@ final class Expressions {
         if (source.oneIn(8)) {
             return "invoke(" + functions.function("Row", "Long", body) + "(), @)";
         }
-        if (Runtime.version().feature() >= 25 && source.oneIn(5)) {
-            return source.declare("static long #(Row r) { return " + pattern(body) + "; }") + "(@)";
-        }
         String method = switch (source.below(10)) {
             case 0 -> "(Object o) { return o instanceof Row r ? " + body + " : 0; }";
             case 1 ->
@@ -155,7 +152,7 @@ final class Expressions {
             case 6 -> "(Row... all) { Row r = all[0]; return " + body + "; }";
             case 7 -> "(Row r) { return Optional.of(1).map(unused -> " + body + ").get(); }";
             case 8 -> "(Row captured) { Supplier<Row> get = () -> captured; Row r = get.get(); return " + body + "; }";
-            default -> "(Row r) { return " + body + "; }";
+            default -> "(Row r) { return " + (Runtime.version().feature() < 25 ? body : pattern(body)) + "; }";
         };
         return source.declare("static long #" + method) + "(@)";
     }

@@ -61,8 +61,12 @@ final class S3Server implements AutoCloseable {
     }
 
     /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
+    @SuppressWarnings("ReferenceEquality") // S3Proxy copies only within a store that is equal to itself
     static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
         InvocationHandler handler = (self, method, arguments) -> {
+            if (method.getName().equals("equals")) {
+                return self == arguments[0];
+            }
             if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
                 throw S3Exceptions.fromStatusCode(403);
             }
