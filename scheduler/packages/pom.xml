@@ -21,17 +21,6 @@
     <test.forks>1</test.forks>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- The one of io-hadoop: both are on one class path. -->
-      <dependency>
-        <groupId>org.apache.httpcomponents</groupId>
-        <artifactId>httpclient</artifactId>
-        <version>4.5.14</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>io.evenkeel</groupId>
