@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -184,12 +186,44 @@ final class PatternMatching {
         /** Record patterns that share a primitive component have a switch on it, whose labels are all its own type. */
         private static boolean isUnderstood(Object label, Type selector) {
             if (selector.getSort() >= Type.ARRAY) {
-                return label instanceof Type || label instanceof String;
+                return label instanceof Type || label instanceof String || enumConstant(label) != null;
             }
             return label instanceof ConstantDynamic constant
-                    && constant.getBootstrapMethod().getOwner().equals("java/lang/invoke/ConstantBootstraps")
-                    && constant.getBootstrapMethod().getName().equals("primitiveClass")
+                    && isMadeBy(constant, "primitiveClass")
                     && constant.getName().equals(selector.getDescriptor());
+        }
+
+        /** Returns the instruction that loads the constant if a label is an {@code EnumDesc}; otherwise null. */
+        private static @Nullable FieldInsnNode enumConstant(Object label) {
+            List<Object> parts = argumentsOf(label, "java/lang/Enum$EnumDesc");
+            List<Object> type =
+                    parts.size() == 2 ? argumentsOf(parts.get(0), "java/lang/constant/ClassDesc") : List.of();
+            if (type.size() == 1 && type.get(0) instanceof String binaryName && parts.get(1) instanceof String name) {
+                return load(Type.getObjectType(binaryName.replace('.', '/')), name);
+            }
+            return null;
+        }
+
+        /** Returns the arguments if a constant is the result of the factory {@code of} of a class; otherwise none. */
+        private static List<Object> argumentsOf(Object label, String owner) {
+            return label instanceof ConstantDynamic constant
+                            && isMadeBy(constant, "invoke")
+                            && constant.getBootstrapMethodArgument(0) instanceof Handle factory
+                            && factory.getOwner().equals(owner)
+                            && factory.getName().equals("of")
+                    ? IntStream.range(1, constant.getBootstrapMethodArgumentCount())
+                            .mapToObj(constant::getBootstrapMethodArgument)
+                            .toList()
+                    : List.of();
+        }
+
+        private static boolean isMadeBy(ConstantDynamic constant, String bootstrap) {
+            return constant.getBootstrapMethod().getOwner().equals("java/lang/invoke/ConstantBootstraps")
+                    && constant.getBootstrapMethod().getName().equals(bootstrap);
+        }
+
+        private static FieldInsnNode load(Type enumType, String constant) {
+            return new FieldInsnNode(Opcodes.GETSTATIC, enumType.getInternalName(), constant, enumType.getDescriptor());
         }
 
         private static Type selectorType(InvokeDynamicInsnNode call) {
@@ -218,11 +252,14 @@ final class PatternMatching {
                 code.add(loadSelector());
                 code.add(new TypeInsnNode(Opcodes.INSTANCEOF, type.getInternalName()));
                 return Opcodes.IFEQ;
-            } else if (call.bsm.getName().equals("enumSwitch")) {
-                Type type = selectorType(call);
+            }
+            FieldInsnNode constant =
+                    label instanceof String name && call.bsm.getName().equals("enumSwitch")
+                            ? load(selectorType(call), name)
+                            : enumConstant(label);
+            if (constant != null) {
                 code.add(loadSelector());
-                code.add(new FieldInsnNode(
-                        Opcodes.GETSTATIC, type.getInternalName(), (String) label, type.getDescriptor()));
+                code.add(constant);
                 return Opcodes.IF_ACMPNE;
             }
             code.add(new LdcInsnNode(label));

@@ -77,6 +77,13 @@ final class PatternMatchingTest {
                     case PAID -> 2L;
                     case LOST -> 3L;
                 };
+                public static F qualified = order -> switch ((Object) order.state()) {
+                    case null -> -1L;
+                    case State.PAID -> order.id();
+                    case State state when order.id() % 2 == 0 -> 10L + state.ordinal();
+                    case State.LOST -> 3L;
+                    default -> 4L;
+                };
                 public static F numbers = order -> switch (order.rank()) {
                     case null -> -1;
                     case Integer rank when rank > 2 -> rank * 2;
@@ -141,7 +148,18 @@ final class PatternMatchingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guards", "nested", "strings", "enums", "numbers", "sealedTypes", "instanceOf", "ends"})
+    @ValueSource(
+            strings = {
+                "guards",
+                "nested",
+                "strings",
+                "enums",
+                "qualified",
+                "numbers",
+                "sealedTypes",
+                "instanceOf",
+                "ends"
+            })
     void resultsOnVectorsAreThoseOfCalls(String function) throws Exception {
         assertThat(isVectorized(function)).isTrue();
     }
