@@ -67,13 +67,13 @@ final class S3Server implements AutoCloseable {
             if (method.getName().equals("equals")) {
                 return self == arguments[0];
             }
+            receiveBodies(arguments);
             if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
                 throw S3Exceptions.fromStatusCode(403);
             }
             if (method.getName().equals("list") && failingLists.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
                 throw S3Exceptions.invalidArgument("the listing is rejected");
             }
-            receiveBodies(arguments);
             try {
                 synchronized (store) {
                     return method.invoke(store, arguments);
@@ -86,7 +86,10 @@ final class S3Server implements AutoCloseable {
                 Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
     }
 
-    /** Reads the body of a request before the store sees it, so that a slow client does not hold up the others. */
+    /**
+     * Reads the body of a request at once. A slow client then does not hold up the others, and a rejected request leaves its
+     * connection ready for the next.
+     */
     private static void receiveBodies(Object[] arguments) {
         for (int i = 0; arguments != null && i < arguments.length; i++) {
             if (arguments[i] instanceof InputStream body) {

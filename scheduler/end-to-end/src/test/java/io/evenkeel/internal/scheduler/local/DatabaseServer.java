@@ -75,7 +75,9 @@ final class DatabaseServer implements AutoCloseable {
     }
 
     String url(String driver, String path) {
-        return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + path;
+        // The server has no certificate, and MariaDB's driver asks for TLS by default.
+        String options = driver.equals("mariadb") ? "&sslMode=disable" : "";
+        return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + path + options;
     }
 
     private Process launch(String command, String zone) throws IOException {
