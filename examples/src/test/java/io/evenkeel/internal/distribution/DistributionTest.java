@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts {@code bin/evenkeel} in a distribution, mostly one whose path has spaces. */
@@ -161,6 +163,7 @@ final class DistributionTest {
     }
 
     @Test
+    @EnabledForJreRange(min = JRE.JAVA_25)
     void jdk25StartsFromAnAheadOfTimeCacheUnlessAnOptionMayConflict() throws Exception {
         Path commands = directory.resolve("commands");
         InstalledDistribution distribution = InstalledDistribution.install(directory.resolve("my evenkeel"))
@@ -186,6 +189,7 @@ final class DistributionTest {
 
     @Test
     @Tag("slow")
+    @EnabledForJreRange(min = JRE.JAVA_25)
     void anArchiveThatCantLieBesideTheJarsLiesInTheCache() throws Exception {
         Path cache = directory.resolve("cache");
         InstalledDistribution distribution = withoutArchives().with("XDG_CACHE_HOME", cache.toString());
