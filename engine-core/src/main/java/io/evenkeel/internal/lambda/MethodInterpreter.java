@@ -342,10 +342,7 @@ final class MethodInterpreter extends Interpreter<Value> {
         ExecutionPath path = findings.path;
         if (path == null
                 || path.expressions == null
-                || !(value == Special.NULL
-                        || value.type().isRecord()
-                        || value.type().isEnum()
-                        || ConstantClasses.isValue(value.type()))) {
+                || !(value == Special.NULL || value.type().isRecord() || ConstantClasses.isValueOrEnum(value.type()))) {
             return new Computed(int.class);
         }
         boolean holds = ClassFiles.load(test.desc, owner).isAssignableFrom(value.type()) && !path.isNull(value);

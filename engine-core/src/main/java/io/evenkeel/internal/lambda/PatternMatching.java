@@ -16,7 +16,6 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
@@ -131,7 +130,7 @@ final class PatternMatching {
 
     /** Inserts the tests after an instruction if it stores the start index of a switch that follows. */
     private static void insertTests(InsnList code, VarInsnNode store) {
-        int start = constantOf(store.getPrevious());
+        int start = RowLiterals.pushed(store.getPrevious());
         AbstractInsnNode next = store.getNext();
         JumpInsnNode restart = next instanceof JumpInsnNode jump && jump.getOpcode() == Opcodes.GOTO ? jump : null;
         Dispatch dispatch = Dispatch.at(skipLabels(restart == null ? next : restart.label));
@@ -144,14 +143,6 @@ final class PatternMatching {
                 code.remove(restart);
             }
         }
-    }
-
-    /** Returns the small number that an instruction pushes; otherwise -1. */
-    private static int constantOf(AbstractInsnNode next) {
-        int opcode = next.getOpcode();
-        return opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ICONST_5
-                ? opcode - Opcodes.ICONST_0
-                : opcode == Opcodes.BIPUSH ? ((IntInsnNode) next).operand : -1;
     }
 
     private static @Nullable AbstractInsnNode skipLabels(@Nullable AbstractInsnNode from) {

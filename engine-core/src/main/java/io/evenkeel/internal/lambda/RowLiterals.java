@@ -57,7 +57,7 @@ final class RowLiterals {
     }
 
     /** Returns the small integer that an instruction pushes, or -1. */
-    private static int pushed(AbstractInsnNode instruction) {
+    static int pushed(AbstractInsnNode instruction) {
         int opcode = instruction.getOpcode();
         if (opcode == Opcodes.BIPUSH || opcode == Opcodes.SIPUSH) {
             return ((IntInsnNode) instruction).operand;

@@ -187,8 +187,7 @@ final class ParquetRecords<R> implements ScanRecords<R>, Divisible {
     }
 
     /** @param goesOn whether to continue with the next part at the end of one, instead of returning null */
-    @SuppressWarnings({"unchecked", "ReferenceEquality"
-    }) // the rows have the shape that was asked for; compared with a sentinel
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // rows have the requested shape; LEFT_OUT is a sentinel
     private @Nullable R next(boolean goesOn) throws IOException {
         while (rows != null || (goesOn && parts.hasNext())) {
             RowGroupRows current = rows;

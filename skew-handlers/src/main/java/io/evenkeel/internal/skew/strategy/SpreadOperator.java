@@ -9,7 +9,6 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +47,7 @@ record SpreadOperator<K, V>(
                 .open(input, context);
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // called for each row, and the result is only iterated
     private List<Pair<SaltedKey, V>> spread(Pair<K, V> row, Salts salts, Places places) {
         @Nullable Object key = row.key();
         if (key == null && spreadsNulls) {
@@ -68,6 +68,6 @@ record SpreadOperator<K, V>(
             int cell = isLeft ? grid.cell(line, copy) : grid.cell(copy, line);
             rows.add(new Pair<>(new SaltedKey(key, places.part(key, hash, grid, cell)), row.value()));
         }
-        return Collections.unmodifiableList(rows);
+        return rows;
     }
 }
