@@ -83,7 +83,14 @@ final class ClassArchive {
             return;
         }
         if (IS_CACHE) {
-            make(file, output -> rehearsal(Rehearsal.class, directory, "-XX:AOTCacheOutput=" + output));
+            make(
+                    file,
+                    output -> rehearsal(
+                            Rehearsal.class,
+                            directory,
+                            "-XX:AOTCacheOutput=" + output,
+                            "-XX:+UnlockDiagnosticVMOptions",
+                            "-XX:-AOTRecordTraining"));
         } else {
             Path list = file.resolveSibling(file.getFileName() + ".classes");
             run(rehearsal(ArchivedClasses.class, directory, "-XX:DumpLoadedClassList=" + list));
@@ -113,8 +120,8 @@ final class ClassArchive {
         }
     }
 
-    private List<String> rehearsal(Class<?> main, Path directory, String option) {
-        List<String> line = with(option);
+    private List<String> rehearsal(Class<?> main, Path directory, String... options) {
+        List<String> line = with(options);
         line.add(line.size() - 1, main.getName());
         line.addAll(List.of("W8", "zipf", "1", directory.toString()));
         return line;
@@ -155,9 +162,9 @@ final class ClassArchive {
         return Files.exists(file) ? with((IS_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + file) : command;
     }
 
-    private List<String> with(String option) {
+    private List<String> with(String... options) {
         List<String> line = new ArrayList<>(command);
-        line.add(1, option);
+        line.addAll(1, List.of(options));
         line.addAll(1, SILENT);
         return line;
     }
