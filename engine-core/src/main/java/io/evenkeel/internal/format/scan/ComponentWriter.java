@@ -260,6 +260,9 @@ public final class ComponentWriter {
                 column = columns.nextSetBit(column + 1)) {
             buffer.pick(source.writers[column].vector(), positions, 0, count);
             writers[column].copy(buffer, 0, count, at);
+            if (source.writers[column].isFlat()) {
+                writers[column].expectDistinct();
+            }
         }
     }
 

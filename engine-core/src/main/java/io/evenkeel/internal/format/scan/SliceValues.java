@@ -33,6 +33,12 @@ public final class SliceValues {
 
     private static final int LONG_SAMPLE = 1 << 13;
 
+    /** The tables of more strings do not fit the CPU cache. They pay only if the strings come from a limited set. */
+    private static final int CACHED_STRINGS = 1 << 15;
+
+    /** The rows per string then rise by this factor while the strings double: for up to 180,000 equally frequent ones at first. */
+    private static final double MIN_REPEAT_GROWTH = 1.125;
+
     private final Slices slices;
     private final Slices single = new Slices(1);
     private final Quoting quoting;
@@ -55,6 +61,10 @@ public final class SliceValues {
     /** How many of these rows were null, in the calls that had a new string. */
     private long nulls;
 
+    /** The number of strings at which their rows are counted next, and the rows per string at the last count. */
+    private long nextCount = CACHED_STRINGS;
+
+    private double repeats;
     private boolean remembers = true;
 
     /**
@@ -89,7 +99,7 @@ public final class SliceValues {
             int written = values.write(numbers, count, known.size(), into, at);
             if (into.isString() && known.size() > distinctBefore) {
                 countNulls(into.vectors()[0].words(at + written), at, at + written);
-                if (isMostlyDistinct()) {
+                if (isMostlyDistinct() || keepsGrowing()) {
                     into.expectDistinct();
                 }
             }
@@ -128,6 +138,17 @@ public final class SliceValues {
         long distinct = known.size();
         boolean areLong = known.storedBytes() > LONG_BYTES * distinct;
         return distinct > LONG_SAMPLE && (areLong ? 3 * distinct > present : 4 * distinct > 3 * present);
+    }
+
+    /** Returns whether new strings come about as fast as before, like the ids of sessions, which each repeat for a while. */
+    private boolean keepsGrowing() {
+        if (known.size() < nextCount) {
+            return false;
+        }
+        double before = repeats;
+        repeats = (double) (rows - nulls) / known.size();
+        nextCount *= 2;
+        return repeats < MIN_REPEAT_GROWTH * before;
     }
 
     @SuppressWarnings("ReferenceEquality") // compared with a singleton
@@ -218,6 +239,8 @@ public final class SliceValues {
             values.clear();
             rows = 0;
             nulls = 0;
+            nextCount = CACHED_STRINGS;
+            repeats = 0;
         }
     }
 

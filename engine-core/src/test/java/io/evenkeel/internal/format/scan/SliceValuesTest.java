@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,48 @@ class SliceValuesTest {
         }
         assertThat(largest[0]).isPositive();
         assertThat(open.column(0).isFlat()).isTrue();
+    }
+
+    @Test
+    void manyStringsShareADictionaryOnlyIfTheirSetIsLimited() {
+        SplittableRandom random = new SplittableRandom(1);
+        assertThat(endsFlat(row -> row % 2 == 0 ? 0 : random.nextInt(100_000))).isFalse();
+        assertThat(endsFlat(row -> row / 5)).isTrue();
+    }
+
+    private boolean endsFlat(IntUnaryOperator numberOfRow) {
+        ScanBatch open = ScanBatch.of(Word.class).orElseThrow();
+        SliceValues values = new SliceValues(slices, Quoting.NONE, row -> null, null, 1);
+        for (int row = 0; row < 400_000; row++) {
+            byte[] bytes = ("w" + numberOfRow.applyAsInt(row)).getBytes(StandardCharsets.UTF_8);
+            slices.pointInto(Arrays.copyOf(bytes, bytes.length + Slices.SLACK));
+            slices.lengths()[0] = bytes.length;
+            open.added(values.write(open.column(0), open.size(), 1));
+            if (open.room() == 0) {
+                open.clear();
+            }
+        }
+        return open.column(0).isFlat();
+    }
+
+    @Test
+    void stringsThatPassAFilterAreNotLookedUpIfTheScanDoesNot() {
+        for (boolean areDistinct : List.of(false, true)) {
+            ScanBatch tested = ScanBatch.of(Word.class).orElseThrow();
+            ScanBatch passed = ScanBatch.of(Word.class).orElseThrow();
+            if (areDistinct) {
+                tested.column(0).expectDistinct();
+            }
+            for (int batch = 0; batch < 2; batch++) {
+                tested.column(0).set(0, "w");
+                tested.added(1);
+                passed.column(0).copy(tested.column(0), new int[] {0}, 1, 0, new Vector());
+                passed.added(1);
+                tested.clear();
+                passed.clear();
+            }
+            assertThat(passed.column(0).isFlat()).isEqualTo(areDistinct);
+        }
     }
 
     @Test
