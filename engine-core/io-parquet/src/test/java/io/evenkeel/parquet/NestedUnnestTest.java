@@ -7,6 +7,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.function.SerializableFunction;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A {@code flatMap} stays in columns if it reduces the lists within each element to single values. */
+/** A {@code flatMap} stays in columns if it reduces the lists within each element, or other lists of the row, to single values. */
 @SuppressWarnings("NullAway") // values may be null
 final class NestedUnnestTest {
 
@@ -76,20 +77,26 @@ final class NestedUnnestTest {
     }
 
     private static void check(boolean inColumns, SerializableFunction<Order, List<Line>> function) throws Exception {
+        for (Dataset<Order> scan : scans) {
+            assertThat(rowWise(scan, ALL, function) < ROWS / 2).isEqualTo(inColumns);
+        }
+    }
+
+    /** Compares the results with plain Java, and returns the number of rows that were processed one at a time. */
+    private static long rowWise(
+            Dataset<Order> scan, List<Order> orders, SerializableFunction<Order, List<Line>> function)
+            throws Exception {
         List<Line> expected = new ArrayList<>();
-        for (Order order : ALL) {
+        for (Order order : orders) {
             expected.addAll(function.apply(order));
         }
         String output = directory.resolve("output").toString();
-        for (Dataset<Order> orders : scans) {
-            ROW_WISE.reset();
-            ParquetFiles.write(orders.flatMap(function), output).overwrite(true).saveRecords(Line.class);
-            assertThat(ROW_WISE.sum() < ROWS / 2)
-                    .as("%s rows one at a time", ROW_WISE)
-                    .isEqualTo(inColumns);
-            assertThat(ParquetFiles.read(session, output).records(Line.class).collect())
-                    .isEqualTo(expected);
-        }
+        ROW_WISE.reset();
+        ParquetFiles.write(scan.flatMap(function), output).overwrite(true).saveRecords(Line.class);
+        long rowWise = ROW_WISE.sum();
+        assertThat(ParquetFiles.read(session, output).records(Line.class).collect())
+                .isEqualTo(expected);
+        return rowWise;
     }
 
     @Test
@@ -108,6 +115,49 @@ final class NestedUnnestTest {
                                         ? null
                                         : item.badges().stream().collect(Collectors.joining("|"))))
                         .collect(Collectors.toList()));
+    }
+
+    @Test
+    void eitherListOfTheRowMayBeReducedForTheElementsOfTheOther() throws Exception {
+        check(
+                true,
+                order -> order.items().stream()
+                        .map(item -> new Line(
+                                order.id(),
+                                order.tags().contains("é" + item.position() % 6) ? 1 : 0,
+                                String.join("|", order.tags())))
+                        .toList());
+        check(true, order -> {
+            long sum = 0;
+            for (Item item : order.items()) {
+                sum += item.position();
+            }
+            List<Line> lines = new ArrayList<>();
+            for (String tag : order.tags()) {
+                lines.add(new Line(order.id(), sum, tag));
+            }
+            return lines;
+        });
+        check(true, order -> {
+            int total = order.items().stream().mapToInt(Item::position).sum();
+            long gifts = order.tags().stream().filter("é1"::equals).count();
+            return order.items().stream()
+                    .map(item -> new Line(order.id(), gifts * total - item.position(), null))
+                    .toList();
+        });
+    }
+
+    @Test
+    void aLoopOverAnotherListThatAddsResultsIsLeftToTheFunction() throws Exception {
+        check(false, order -> {
+            List<Line> lines = new ArrayList<>();
+            for (Item item : order.items()) {
+                for (String tag : order.tags()) {
+                    lines.add(new Line(order.id(), item.position(), tag));
+                }
+            }
+            return lines;
+        });
     }
 
     @Test
@@ -168,12 +218,21 @@ final class NestedUnnestTest {
     }
 
     @Test
-    void aListOfTheRowIsNotReducedOncePerElement() throws Exception {
-        check(false, order -> {
+    void aLongListOfTheRowIsNotReducedOncePerElement() throws Exception {
+        SerializableFunction<Order, List<Line>> function = order -> {
             String tags = String.join(",", order.tags());
             return order.items().stream()
                     .map(item -> new Line(order.id(), item.position(), tags))
                     .toList();
-        });
+        };
+        check(true, function);
+
+        Order large = new Order(0, Collections.nCopies(200, "t"), Collections.nCopies(3, new Item(1, null, null)));
+        List<Order> orders = new ArrayList<>(ALL);
+        orders.addAll(ROWS / 2, Collections.nCopies(100, large));
+        String input = directory.resolve("long").toString();
+        ParquetFiles.write(session.of(orders).coalesce(1), input).saveRecords(Order.class);
+        assertThat(rowWise(ParquetFiles.read(session, input).records(Order.class), orders, function))
+                .isBetween(100L, ROWS / 4L);
     }
 }

@@ -178,9 +178,10 @@ final class ListTraversal {
         return list instanceof Traversed.Nothing;
     }
 
-    /** Returns whether a value is the list, and may be folded because the function has not begun to go through it. */
+    /** Returns whether a list of the row may be folded. The traversed one may only until the function begins to go through it. */
     boolean mayFold(Value value) {
-        return earlierFolds() > 0 && state == State.UNUSED && isList(value);
+        return list instanceof Traversed.ListPart part
+                && (isList(value) ? part.earlierFolds() > 0 && state == State.UNUSED : part.foldsOthers());
     }
 
     private int earlierFolds() {

@@ -9,8 +9,9 @@ public sealed interface Traversed {
      * A list in the argument. Its element is paired with its position.
      *
      * @param earlierFolds how often the function reduces the list before it goes through it for its results
+     * @param foldsOthers whether it may reduce other lists of the argument
      */
-    record ListPart(InputShape list, int earlierFolds) implements Traversed {}
+    record ListPart(InputShape list, int earlierFolds, boolean foldsOthers) implements Traversed {}
 
     /** The array of {@link String#split}, which takes two traces. */
     enum Split implements Traversed {

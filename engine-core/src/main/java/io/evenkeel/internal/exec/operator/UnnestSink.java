@@ -91,15 +91,19 @@ final class UnnestSink extends ForwardingSink implements ExpandingSink {
             return calling.acceptAll(rows);
         }
         int count = steps.find(rows, 0, rows.size(), positions);
-        if (!elements.open(rows, positions, count) && !(elements.hasGivenUp() && tryAlternative(elements))) {
+        if (!elements.open(rows, positions, count)
+                && !(elements.hasGivenUp() && tryAlternative(elements, rows, count))) {
             return calling.acceptAll(rows);
         }
         return unnest(rows, count);
     }
 
-    /** Returns false if there is none, so that the function has to be called from now on. */
-    private boolean tryAlternative(ElementPairs failed) {
+    /** Opens the next alternative for a batch. Returns false if there is none, so that the function has to be called from now on. */
+    private boolean tryAlternative(ElementPairs failed, ColumnRows rows, int count) {
         source = failed.alternative().orElse(null);
+        while (source != null && !source.open(rows, positions, count)) {
+            source = source.alternative().orElse(null);
+        }
         unnested = null;
         isOff = source == null;
         return !isOff;
@@ -126,8 +130,8 @@ final class UnnestSink extends ForwardingSink implements ExpandingSink {
             boolean wantsMore;
             if (pairs != null && results != null) {
                 wantsMore = emit(results, pairs) && listener.passedInColumns(to - from);
-            } else if (to > from && tryAlternative(elements)) { // the function has given up, rather than one list
-                to = from;
+            } else if (to > from && tryAlternative(elements, rows, count)) {
+                to = from; // the function has given up, rather than one list
                 continue;
             } else {
                 to = from + 1;

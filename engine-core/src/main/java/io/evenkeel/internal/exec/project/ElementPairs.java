@@ -34,11 +34,12 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPa
     public static ElementPairs of(ColumnRows rows, SerializableFunction<?, ?> function, @Nullable BitSet columns) {
         Class<?>[] types = rows.records().form().types();
         BitSet read = Objects.requireNonNullElseGet(columns, rows.records().form()::columns);
-        Optional<RowForm.Column> list = listsOf(rows.records().form())
+        List<RowForm.Column> lists = listsOf(rows.records().form())
                 .filter(column -> read.get(column.number()))
-                .min(Comparator.comparingInt(RowForm.Column::number));
-        if (list.isPresent()) {
-            return new ListPairs(list.get());
+                .sorted(Comparator.comparingInt(RowForm.Column::number))
+                .toList();
+        if (!lists.isEmpty()) {
+            return new ListPairs(lists);
         }
         return read.stream().anyMatch(column -> types[column] == String.class)
                 ? new SplitPairs(rows, function)
@@ -51,7 +52,7 @@ public abstract sealed class ElementPairs permits ListPairs, SplitPairs, IndexPa
                 : form.parts().stream().flatMap(ElementPairs::listsOf);
     }
 
-    /** Returns what to try if the function cannot be evaluated on these pairs. It is open for any batch. */
+    /** Returns what to try if the function cannot be evaluated on these pairs. */
     public Optional<ElementPairs> alternative() {
         return Optional.of(new IndexPairs());
     }

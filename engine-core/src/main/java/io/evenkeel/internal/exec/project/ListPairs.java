@@ -6,6 +6,9 @@ import io.evenkeel.internal.lambda.Traversed;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +17,25 @@ import org.jspecify.annotations.Nullable;
 final class ListPairs extends ElementPairs {
     private static final int MAX_EARLIER_FOLDS = 3;
 
-    /** Such a fold is repeated for each element, so the function is called for longer lists. */
-    private static final int MAX_FOLDED_LENGTH = 24;
+    /** Each attempt costs an analysis of the function. */
+    private static final int MAX_TRIED_LISTS = 3;
 
-    private final RowForm.Column listForm;
-    private final int list;
+    /** A fold over a list of the row is repeated for each element, so the function is called for a row that would take more steps. */
+    private static final int MAX_FOLD_STEPS = 24 * 24;
+
+    /** The lists that the function reads, and the ways in which it may go through them that have not failed. */
+    private final List<RowForm.Column> lists;
+
+    private final Deque<Traversed.ListPart> attempts = new ArrayDeque<>();
     private final int[] children = new int[Batch.MAX_ROWS];
+
+    /** The traversed lists of the open batch, and those that may be folded for each of their elements. */
     private Vector ids = new Vector();
+
+    private List<Vector> folded = List.of();
     private @Nullable ColumnRows elements;
 
-    private final EncodedLists encoded = new EncodedLists();
+    private EncodedLists encoded = new EncodedLists();
 
     /** Whether the lists of the open batch are encoded. */
     private boolean decodes;
@@ -34,34 +46,60 @@ final class ListPairs extends ElementPairs {
     private RowForm form = new RowForm.Unread();
     private int positionColumn;
 
-    /** See {@link Traversed.ListPart}. */
-    private int earlierFolds;
-
-    /** @param listForm the column of the lists */
-    ListPairs(RowForm.Column listForm) {
-        this.listForm = listForm;
-        this.list = listForm.number();
+    /** @param lists the columns of the lists that the function reads; at least one */
+    ListPairs(List<RowForm.Column> lists) {
+        this.lists = lists;
+        List<RowForm.Column> tried = lists.subList(0, Math.min(lists.size(), MAX_TRIED_LISTS));
+        tried.forEach(list -> attempts.add(new Traversed.ListPart(list, 0, false)));
+        boolean hasOthers = lists.size() > 1;
+        for (int earlierFolds = hasOthers ? 0 : 1; earlierFolds <= MAX_EARLIER_FOLDS; earlierFolds++) {
+            for (RowForm.Column list : tried) {
+                if (isScanned(list)) {
+                    attempts.add(new Traversed.ListPart(list, earlierFolds, hasOthers));
+                }
+            }
+        }
     }
 
-    /** The function may compute something of the whole list first, such as a total. */
+    private static boolean isScanned(RowForm.Column list) {
+        return list.elementType() != null;
+    }
+
+    /** The function may go through another list, or compute something of a whole list, such as a total. */
     @Override
     public Optional<ElementPairs> alternative() {
-        if (listForm.elementType() == null || earlierFolds == MAX_EARLIER_FOLDS) {
+        if (attempts.size() == 1) {
             return super.alternative();
         }
-        earlierFolds++;
+        attempts.remove();
+        encoded = new EncodedLists(); // which remembers the type of the elements
         return Optional.of(this);
+    }
+
+    private int list() {
+        return ((RowForm.Column) traversed().list()).number();
+    }
+
+    private boolean mayFold(RowForm.Column list) {
+        return isScanned(list)
+                && (list.number() == list()
+                        ? traversed().earlierFolds() > 0
+                        : traversed().foldsOthers());
     }
 
     @Override
     public boolean mayOpen(ColumnRows rows) {
-        Vector column = rows.columns()[list];
+        Vector column = rows.columns()[list()];
         return EncodedLists.sourceOf(column) != null || column.dictionary().listElements() instanceof ListElements;
     }
 
     @Override
     public boolean open(ColumnRows rows, int[] positions, int count) {
-        ids = rows.columns()[list];
+        ids = rows.columns()[list()];
+        folded = lists.stream()
+                .filter(this::mayFold)
+                .map(list -> rows.columns()[list.number()])
+                .toList();
         Vector source = EncodedLists.sourceOf(ids);
         decodes = source != null;
         if (source != null) {
@@ -86,16 +124,16 @@ final class ListPairs extends ElementPairs {
     }
 
     private int pairAll(int[] positions, int from, int to) {
-        Dictionary lists = ids.dictionary();
+        Dictionary offsets = ids.dictionary();
         size = 0;
         for (int index = from; index < to; index++) {
             int id = (int) ids.get(positions[index]);
-            int length = lists.length(id);
-            int first = length == 0 ? 0 : lists.start(id);
+            int length = offsets.length(id);
+            int first = length == 0 ? 0 : offsets.start(id);
             int end = first + Math.max(1, length);
             if (size + end - first > Batch.MAX_ROWS
-                    || !lists.isInChildVectors(id)
-                    || (earlierFolds > 0 && length > MAX_FOLDED_LENGTH)) {
+                    || !offsets.isInChildVectors(id)
+                    || (length > 1 && length * longestFolded(positions[index]) > MAX_FOLD_STEPS)) {
                 return index;
             }
             for (int child = first; child < end; child++) {
@@ -106,9 +144,18 @@ final class ListPairs extends ElementPairs {
         return to;
     }
 
+    private long longestFolded(int position) {
+        int longest = 0;
+        for (int i = 0; i < folded.size(); i++) {
+            Vector list = folded.get(i);
+            longest = Math.max(longest, list.dictionary().length((int) list.get(position)));
+        }
+        return longest;
+    }
+
     @Override
-    Traversed traversed() {
-        return new Traversed.ListPart(listForm, earlierFolds);
+    Traversed.ListPart traversed() {
+        return attempts.element();
     }
 
     @Override
@@ -125,7 +172,7 @@ final class ListPairs extends ElementPairs {
 
     @Override
     Vector parentColumn(ColumnRows rows, int column) {
-        return column == list ? ids : super.parentColumn(rows, column);
+        return column == list() ? ids : super.parentColumn(rows, column);
     }
 
     @Override
