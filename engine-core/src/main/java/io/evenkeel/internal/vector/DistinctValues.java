@@ -23,6 +23,9 @@ public final class DistinctValues {
 
     private int[] known = {};
 
+    /** The dictionary of the previous call. */
+    private @Nullable Dictionary previous;
+
     /** All ids of the source below this one are known to be the same here, as happens when both saw the values in one order. */
     private int sameIds;
 
@@ -80,7 +83,11 @@ public final class DistinctValues {
         if (adds) {
             forgetMissing();
         }
-        if (from != source && from.isFlat() && from.size() > rows / 2) {
+        // A large dictionary has to return at once to get translations: an outer join alternates between those of its
+        // sides.
+        boolean isNew = from != previous;
+        previous = from;
+        if (from != source && (from.isFlat() ? from.size() > rows / 2 : isNew && from.size() > Batch.MAX_ROWS + 1)) {
             index.lookUp(from, words, rows, adds, into);
             return translated;
         }

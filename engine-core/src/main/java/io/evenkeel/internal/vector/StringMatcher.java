@@ -32,6 +32,10 @@ public final class StringMatcher {
 
     /** Stores 1 for each row that matches, and 0 for the others and for null. The dictionary must hold UTF-8. */
     public void match(Vector strings, int count, long[] into) {
+        if (strings.dictionary().size() == 1) {
+            Arrays.fill(into, 0, count, 0); // the results stay, since an outer join alternates such batches with others
+            return;
+        }
         byte[] ofEntries = results(strings.dictionary());
         long[] ids = strings.words(count);
         for (int row = 0; row < count; row++) {

@@ -62,6 +62,27 @@ final class DistinctValuesTest {
     }
 
     @Test
+    void aLargeDictionaryGetsTranslationsOnlyIfItReturnsAtOnce() {
+        DistinctValues distinct = new DistinctValues(strings);
+        Dictionary left = Dictionary.of(strings);
+        Dictionary right = Dictionary.of(strings);
+        for (int i = 1; i <= 2 * Batch.MAX_ROWS; i++) {
+            left.add("s" + i);
+            right.add("s" + (i + 1));
+        }
+        for (int round = 0; round < 2; round++) {
+            assertThat(distinct.ids(column(left, 2, 0, 1, 2), 4, true).words(4)).startsWith(1, 0, 2, 1);
+            assertThat(distinct.ids(column(right, 2, 1), 2, true).words(2)).startsWith(3, 1);
+        }
+        int[] indexes = new int[2];
+        assertThat(distinct.knownIndexes(column(right, 2, 1), 2, indexes)).isFalse();
+
+        assertThat(distinct.ids(column(right, 2, 1), 2, true).words(2)).startsWith(3, 1);
+        assertThat(distinct.knownIndexes(column(right, 2, 1), 2, indexes)).isTrue();
+        assertThat(indexes).containsExactly(2, 0);
+    }
+
+    @Test
     void equalValuesGetOneIdInOrderOfArrival() {
         Seeds.each("DistinctValuesTest", 10, seed -> {
             Random random = new Random(seed);

@@ -41,6 +41,10 @@ class StringMatcherTest {
                 matcher.match(writer.vector(), found.length, found);
                 assertThat(found).isEqualTo(expected);
                 writer.nextBatch(found.length);
+
+                Vector nulls = new Vector();
+                matcher.match(nulls, found.length, found);
+                assertThat(found).containsOnly(0);
             }
         });
     }
