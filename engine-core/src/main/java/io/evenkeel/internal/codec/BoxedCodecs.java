@@ -12,6 +12,11 @@ final class BoxedCodecs {
         return (Codec<Object>) (Codec<?>) new LongCodec();
     }
 
+    @SuppressWarnings("unchecked") // codecs are used on objects that they accept
+    static Codec<Object> doubles() {
+        return (Codec<Object>) (Codec<?>) new DoubleCodec();
+    }
+
     static List<LeafCodec<?>> all() {
         return List.of(
                 new BooleanCodec(),

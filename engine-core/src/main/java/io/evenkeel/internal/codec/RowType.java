@@ -5,6 +5,7 @@ import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -136,7 +137,12 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return ofParts(Object[].class, new TupleCodec(Object[].class, codecs), elements);
     }
 
-    /** Returns whether it is such a {@link #tuple}. */
+    /** Returns the type of arrays of so many doubles. */
+    public static RowType doubles(int length) {
+        return of(new TupleCodec(double[].class, Collections.nCopies(length, BoxedCodecs.doubles())));
+    }
+
+    /** Returns whether it is a {@link #tuple}. */
     public boolean isTuple() {
         return kind == Kind.PARTS && type == Object[].class;
     }

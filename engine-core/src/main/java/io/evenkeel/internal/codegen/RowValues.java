@@ -348,6 +348,12 @@ public final class RowValues {
         return others[input] != null;
     }
 
+    /** Returns whether a value of an input of the kind {@code LONG} is in {@link #longs}. */
+    public boolean isLong(int input, int row) {
+        @Nullable Object[] values = others[input];
+        return values == null || values[row] == null;
+    }
+
     /** Returns the value of an input of the kind {@code LONG} or {@code OBJECT} as an object. */
     public @Nullable Object value(int input, int row) {
         @Nullable Object[] values = others[input];

@@ -71,10 +71,13 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
 
     @Override
     void mergeAll(int[] groups, Batch rows) {
+        prefetch(groups, rows.size());
+        long[][] columns = new long[width][];
+        Arrays.setAll(columns, i -> rows.column(i).words(rows.size()));
         double[] more = new double[width];
         for (int row = 0; row < rows.size(); row++) {
             for (int i = 0; i < more.length; i++) {
-                more[i] = Double.longBitsToDouble(rows.column(i).get(row));
+                more[i] = Double.longBitsToDouble(columns[i][row]);
             }
             if (groups[row] < 0) {
                 put(~groups[row], more);

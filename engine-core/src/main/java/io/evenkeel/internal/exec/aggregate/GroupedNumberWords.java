@@ -28,13 +28,11 @@ final class GroupedNumberWords extends GroupedWords {
     int addAll(int[] groups, RowValues rows, int input) {
         prefetch(groups, rows.size());
         long[] numbers = rows.longs(input);
-        if (rows.hasOthers(input)) {
-            for (int row = 0; row < rows.size(); row++) {
-                add(id(groups[row]), rows.value(input, row));
-            }
-        } else {
-            for (int row = 0; row < rows.size(); row++) {
+        for (int row = 0; row < rows.size(); row++) {
+            if (rows.isLong(input, row)) {
                 combiner.add(words, id(groups[row]) * WIDTH, numbers[row]);
+            } else {
+                add(id(groups[row]), rows.value(input, row));
             }
         }
         return input + 1;

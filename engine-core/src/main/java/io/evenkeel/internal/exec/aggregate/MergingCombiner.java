@@ -98,7 +98,7 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
             return input + 1;
         }
 
-        /** Returns the states as a batch if they are columns of longs; otherwise null. */
+        /** Returns the states as a batch if they are columns of numbers; otherwise null. */
         @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
         private @Nullable Batch copied(@Nullable RowForm form, RowValues rows) {
             if (form != lastForm) {
@@ -120,11 +120,19 @@ record MergingCombiner(Combiner<Object, Object> inner) implements Combiner<Objec
             return batch;
         }
 
-        /** Returns the type of a long or of nested arrays of longs, and lists their columns. Returns null for other forms. */
+        /** Returns the type of a long, or of arrays of these and of doubles, and lists their columns. Returns null for other forms. */
         private @Nullable RowType typeOf(RowForm form) {
             if (form instanceof RowForm.Column column && column.type() == long.class) {
                 columns.add(column.number());
                 return RowType.LONG;
+            } else if (form instanceof RowForm.Elements && form.valueType() == double[].class) {
+                for (RowForm part : form.parts()) {
+                    if (!(part instanceof RowForm.Column column)) {
+                        return null;
+                    }
+                    columns.add(column.number());
+                }
+                return RowType.doubles(form.parts().size());
             }
             List<RowType> parts = new ArrayList<>();
             for (RowForm part : form.parts()) {

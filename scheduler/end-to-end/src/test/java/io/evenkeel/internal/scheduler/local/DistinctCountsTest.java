@@ -1,8 +1,10 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static io.evenkeel.aggregate.FieldAggregators.average;
 import static io.evenkeel.aggregate.FieldAggregators.count;
 import static io.evenkeel.aggregate.FieldAggregators.countDistinct;
 import static io.evenkeel.aggregate.FieldAggregators.key;
+import static io.evenkeel.aggregate.FieldAggregators.sumLong;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -111,6 +114,35 @@ final class DistinctCountsTest {
                 shuffles,
                 first,
                 second);
+    }
+
+    @Test
+    void sumsAndAveragesPassThroughBothSteps() {
+        SerializableFunction<Event, Integer> step = e -> e.page() == 1 || e.referrer() == null ? null : e.step();
+        List<List<Number>> expected = new ArrayList<>();
+        EVENTS.stream().collect(groupingBy(Event::page)).forEach((page, group) -> {
+            IntSummaryStatistics steps = group.stream()
+                    .filter(e -> page != 1 && e.referrer() != null)
+                    .mapToInt(Event::step)
+                    .summaryStatistics();
+            expected.add(Arrays.asList(
+                    page,
+                    group.stream()
+                            .map(Event::visitor)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .count(),
+                    page == 1 ? null : steps.getAverage(),
+                    page == 1 ? null : steps.getSum()));
+        });
+        assertThat(scan().aggregateBy(
+                                key(Event::page),
+                                countDistinct(Event::visitor),
+                                average(step),
+                                sumLong(step),
+                                Arrays::<Number>asList)
+                        .collect())
+                .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
