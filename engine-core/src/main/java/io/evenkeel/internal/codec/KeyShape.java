@@ -125,7 +125,7 @@ abstract class KeyShape {
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // only the same object counts
+        @SuppressWarnings("ReferenceEquality") // these keys are equal only to themselves
         boolean equal(Object value, Object other) {
             return value == other;
         }

@@ -322,7 +322,7 @@ public final class RecordCode {
     }
 
     /** Emits the creation of a record through a handle that has the type of the canonical constructor. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a shape keeps its canonical constructor's object
     void makeRecord(
             MethodVisitor code, RecordShape shape, MethodHandle constructor, ObjIntConsumer<MethodVisitor> components) {
         MethodType type = constructor.type();

@@ -41,7 +41,7 @@ abstract class SerializerCodec implements Codec<Object> {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the registry has one codec for each class
     public final boolean accepts(@Nullable Object value) {
         return value != null && registry.forClass(value.getClass()) == this;
     }

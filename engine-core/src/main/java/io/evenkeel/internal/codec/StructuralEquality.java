@@ -25,7 +25,7 @@ public final class StructuralEquality {
      *
      * @throws EngineException with {@link ErrorCode#KEY_WITHOUT_EQUALITY}, as {@link #check}
      */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
     public static boolean equals(@Nullable Object left, @Nullable Object right) {
         if (left == right) {
             return true;

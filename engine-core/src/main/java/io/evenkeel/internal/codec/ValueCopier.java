@@ -184,7 +184,7 @@ public final class ValueCopier {
     }
 
     /** Replaces the elements by copies; returns whether any of them is a new object. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // an immutable value is its own copy
     boolean copyInPlace(@Nullable Object[] elements) {
         boolean changed = false;
         for (int i = 0; i < elements.length; i++) {
@@ -195,7 +195,7 @@ public final class ValueCopier {
         return changed;
     }
 
-    @SuppressWarnings({"NullAway", "ReferenceEquality"}) // a pair may hold nulls; only the same object counts
+    @SuppressWarnings({"NullAway", "ReferenceEquality"}) // a pair may hold nulls; an immutable value is its own copy
     private Object copyRecord(Object record) {
         if (record instanceof Pair<?, ?> pair) {
             Object key = copyPart(pair.key());

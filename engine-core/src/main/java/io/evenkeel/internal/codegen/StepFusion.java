@@ -62,7 +62,7 @@ public final class StepFusion {
         return code instanceof InTurn two ? 1 + depth(two.first()) + depth(two.second()) : 0;
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // steps on the same rows share this object
     private static Optional<Step> joined(Step first, Step second) {
         SerializablePredicate<Object> one = first.condition();
         SerializablePredicate<Object> other = second.condition();

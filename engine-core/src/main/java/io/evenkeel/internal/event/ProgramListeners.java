@@ -85,7 +85,7 @@ final class ProgramListeners implements AutoCloseable {
         known.stream().filter(listener::equals).findFirst().ifPresent(this::forget);
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a listener's own equals is user code
     private synchronized void forget(EventListener listener) {
         List<EventListener> fewer = new ArrayList<>(listeners);
         for (int i = 0; i < fewer.size(); i++) {
@@ -162,7 +162,7 @@ final class ProgramListeners implements AutoCloseable {
     }
 
     /** Returns false if the listener was removed meanwhile. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a listener's own equals is user code
     private synchronized boolean begin(EventListener listener) {
         running = listener;
         runningSinceNanos = System.nanoTime();

@@ -231,7 +231,7 @@ final class PackedKeys {
         packing = wanted;
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a packing is replaced when it changes
     private void repack(KeyPacking wanted, int capacity, boolean usesArray) {
         KeyPacking before = packing;
         long[][] keysBefore = keys;

@@ -45,7 +45,7 @@ public sealed interface Decision {
 
     /** An inner node of the tree. */
     record Branch(Test test, Decision ifTrue, Decision ifFalse) implements Decision {
-        @SuppressWarnings("ReferenceEquality") // only the same object counts
+        @SuppressWarnings("ReferenceEquality") // outcomes are singletons
         static Decision of(Test test, Decision ifTrue, Decision ifFalse) {
             return ifTrue instanceof Outcome && ifTrue == ifFalse ? ifTrue : new Branch(test, ifTrue, ifFalse);
         }

@@ -328,7 +328,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // only the same object counts
+        @SuppressWarnings("ReferenceEquality") // equal objects may behave differently
         public boolean equals(@Nullable Object other) {
             return other instanceof Captured captured && captured.object == object;
         }

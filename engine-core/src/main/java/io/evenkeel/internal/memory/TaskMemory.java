@@ -85,7 +85,7 @@ public final class TaskMemory implements AutoCloseable {
         return granted;
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // consumers are identified by their objects
     private boolean isSpillForced(MemoryConsumer asking) {
         int interval = manager.forcedSpillInterval();
         return interval > 0
@@ -237,7 +237,7 @@ public final class TaskMemory implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // consumers are identified by their objects
     private void spillAllBut(@Nullable MemoryConsumer spared) throws IOException {
         for (MemoryConsumer consumer : List.copyOf(held.keySet())) {
             Long bytes = held.get(consumer);
@@ -291,7 +291,7 @@ public final class TaskMemory implements AutoCloseable {
      * measured, because a consumer that falsely reported progress would be asked forever. If other tasks are waiting,
      * consumers of the other kind of memory are asked too: those tasks may wait for that kind while they hold this one.
      */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // consumers are identified by their objects
     private boolean spillOne(long wanted, MemoryConsumer asking) throws IOException {
         return spillAny(consumer -> consumer != asking && consumer.mode() == asking.mode(), wanted)
                 || spill(asking, wanted)

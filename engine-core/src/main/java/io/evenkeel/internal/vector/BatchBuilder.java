@@ -104,7 +104,7 @@ public final class BatchBuilder {
      *
      * @throws io.evenkeel.error.EngineException if the row is a key that cannot be compared
      */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the registry returns the same codec unless it widens
     public void widen(@Nullable Object row) {
         Codec<Object> current = writer == null ? null : batch.codec();
         Codec<Object> wider = checksEquality ? codecs.widenedKey(current, row) : codecs.widened(current, row);

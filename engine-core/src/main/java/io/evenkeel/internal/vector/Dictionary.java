@@ -136,7 +136,7 @@ public final class Dictionary {
     }
 
     /** Returns whether all entries are stored as the given codec encodes them. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a shortcut for comparing descriptors
     public boolean isEncodedBy(Codec<Object> other) {
         return !hasUnencoded
                 && (size == 1
@@ -403,7 +403,7 @@ public final class Dictionary {
     }
 
     /** Ends the entry that was written to {@link #out}. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the writer replaces its array when it grows
     private int endWritten() {
         if (bytes != out.array()) {
             bytes = out.array();

@@ -204,7 +204,7 @@ final class KeyKindsTest {
     }
 
     @Test
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a table keeps its codec object until it widens
     void groupsAreThoseOfALinearSearchWhileTheTableWidens() {
         Seeds.each("KeyKindsTest", 90, seed -> {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);

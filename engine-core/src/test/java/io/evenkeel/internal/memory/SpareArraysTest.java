@@ -46,7 +46,7 @@ final class SpareArraysTest {
     }
 
     @Test
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // it is about the reuse of an array
     void anArrayIsUsedAgainWhenItsTaskHasEnded() throws IOException {
         byte[] first;
         try (TaskMemory task = task(0)) {

@@ -31,7 +31,7 @@ final class FailureReport {
     }
 
     /** Prints what is known about a failure. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the cause may be the exception that was shown
     void print(Throwable failure) {
         Throwable shown = Thrown.of(failure).printable();
         List<Throwable> chain = Thrown.causes(shown);

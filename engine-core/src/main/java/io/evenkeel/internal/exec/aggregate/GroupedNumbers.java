@@ -33,7 +33,7 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a state that was changed in place is the same array
     void put(int group, double @Nullable [] all) {
         if (all != numbers[group]) {
             totalLength += Objects.requireNonNull(all).length - numbers[group].length;

@@ -72,7 +72,7 @@ final class ObjectSlots {
         box(at, value);
     }
 
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // a state that was changed in place is the same object
     private void box(int at, @Nullable Object value) {
         if (!hasVariableSizes && value != objects[at]) {
             if (value instanceof String text) {

@@ -59,7 +59,7 @@ public final class ComparisonKernels {
     }
 
     /** Does the same for a comparison of two columns. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // logical types are singletons
     static Optional<Kernel> of(Related test) {
         if (!(withoutNull(test.value()) instanceof RowForm.Logical left
                 && withoutNull(test.other()) instanceof RowForm.Logical right

@@ -47,7 +47,7 @@ final class WordTests {
     }
 
     /** Returns the register of the sign of a difference, which is 2 for NaN. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // logical types are singletons
     private int order(RowForm left, RowForm right) {
         if (left instanceof RowForm.Column one && right instanceof RowForm.Column other) {
             boolean areDoubles = one.type() == double.class && other.type() == double.class;

@@ -25,7 +25,7 @@ final class DecompressedFeed implements ByteFeed {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // recognizes the exception of the underlying stream
     public int read(byte[] target, int offset, int length) throws IOException {
         try {
             if (unpacked == null) {

@@ -27,7 +27,7 @@ final class NearFields {
     }
 
     /** Reads the value that begins with a token, to its end, even if it is invalid. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the parser keeps one context for each open object
     void read(JsonParser json, JsonToken token, String name, int place, ValueReader reader, String field) {
         TokenStreamContext object =
                 token.isStructStart() ? json.streamReadContext().getParent() : json.streamReadContext();

@@ -73,7 +73,7 @@ public sealed interface Values permits Values.Range, Values.Stored, RowPredicate
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // only the same object counts
+        @SuppressWarnings("ReferenceEquality") // a shortcut for the same object
         public int sides(Object other) {
             int sides = mayBeNull ? NULL : 0;
             if (!mayBeThere) {

@@ -99,7 +99,7 @@ public final class AttemptFiles {
      *
      * @return the failures, those added to the cause too
      */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // an exception cannot suppress itself
     public List<Exception> discard(@Nullable Throwable cause) {
         List<Exception> failures = new ArrayList<>();
         boolean interrupted = Thread.interrupted(); // an interrupted thread can't use a channel

@@ -27,7 +27,7 @@ final class FetchRetries {
     }
 
     /** Records a failure, with the earlier ones suppressed by it. Returns whether to retry, after any wait. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // an exception cannot suppress itself
     boolean mayTryAgain(Exception failure) throws InterruptedException {
         Exception before = last;
         last = failure;

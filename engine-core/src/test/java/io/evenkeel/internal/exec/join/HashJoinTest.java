@@ -68,7 +68,7 @@ final class HashJoinTest {
 
     /** Rows are so wide that a partition has several batches, of which memory holds one. */
     @Test
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // chooses between two lists
     void keysOfOneHashAreJoinedBlockByBlock() throws IOException {
         List<Pair<Object, Object>> few = wide(40, row -> new NaiveJoin.Colliding(row % 30));
         List<Pair<Object, Object>> many = wide(50, row -> new NaiveJoin.Colliding(5 + row % 35));

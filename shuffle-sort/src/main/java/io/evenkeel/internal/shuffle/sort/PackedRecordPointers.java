@@ -37,7 +37,7 @@ final class PackedRecordPointers extends RecordPointers {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the sort returns one of its two arrays
     void sort() {
         long[] sorted = RadixSort.sort(pointers, scratch, count());
         if (sorted == scratch) {

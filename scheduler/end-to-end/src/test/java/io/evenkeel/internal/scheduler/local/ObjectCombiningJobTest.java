@@ -170,7 +170,7 @@ final class ObjectCombiningJobTest {
      */
     @Test
     @Tag("scaled")
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // lambdas have no other equality
     void aHotReducerIsLevelledWhereCombiningIsGivenUp() {
         Map<String, List<Long>> expected = new HashMap<>();
         for (long row = 0; row < ROWS; row++) {

@@ -17,7 +17,7 @@ final class SentParts {
     private record Part(Object value) {
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // only the same object counts
+        @SuppressWarnings("ReferenceEquality") // a part is sent once for each object
         public boolean equals(Object other) {
             return other instanceof Part part && part.value == value;
         }

@@ -39,7 +39,7 @@ final class Expressions {
     }
 
     /** Replaces the topmost descendants for which a function returns another object. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the function returns its argument if it replaces nothing
     static Expression replace(Expression expression, UnaryOperator<Expression> replacement) {
         Expression replaced = replacement.apply(expression);
         return replaced != expression ? replaced : expression.mapChildren(child -> replace(child, replacement));

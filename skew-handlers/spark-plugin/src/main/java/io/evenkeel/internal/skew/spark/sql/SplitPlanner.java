@@ -138,7 +138,7 @@ final class SplitPlanner {
     }
 
     /** Refines the grid of a key, always along the input where that helps most, until its tasks are small enough. */
-    @SuppressWarnings("ReferenceEquality") // only the same object counts
+    @SuppressWarnings("ReferenceEquality") // the array is replaced when a finer split gains
     private List<List<Slice>> slices(Candidate key, double target) {
         int[] parts = new int[inputs];
         Arrays.fill(parts, 1);
