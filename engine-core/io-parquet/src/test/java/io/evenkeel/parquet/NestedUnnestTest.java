@@ -128,11 +128,11 @@ final class NestedUnnestTest {
                                 String.join("|", order.tags())))
                         .toList());
         check(true, order -> {
+            List<Line> lines = new ArrayList<>();
             long sum = 0;
             for (Item item : order.items()) {
                 sum += item.position();
             }
-            List<Line> lines = new ArrayList<>();
             for (String tag : order.tags()) {
                 lines.add(new Line(order.id(), sum, tag));
             }

@@ -73,6 +73,9 @@ final class LoopFolds {
         AbstractInsnNode returning = LogicalType.isSingleValue(returnType) ? loop.returnInstruction() : null;
         int returned = returning == null ? -1 : fold.declare(returnType, Special.UNREAD);
         fold.finish(new Body(owner, code, loop, locals, variables, returned), null);
+        for (int local = loop.iterator(); local < frame.getLocals(); local++) {
+            frame.setLocal(local, Special.UNSET); // out of scope, so that a later loop may use them
+        }
 
         if (returning != null && fold.hasStatus(RETURNED)) {
             frame.push(fold.result(returned));
