@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -59,6 +60,16 @@ public sealed interface Decision {
 
     /** Whether a class has been initialised, as it must be once a row gets here. Only in a {@link Trace}. */
     record Initialized(Class<?> type) implements Test {}
+
+    /**
+     * Whether the path enters a region whose branches meet again. Each row takes both answers in turn. With true, the trace ends with
+     * the region, and its result is nested pairs, each of one of its values and the later ones. With false it skips the region, and reads
+     * these pairs from its input. Only in a {@linkplain LambdaAnalyzer#traceRegions trace of regions}.
+     *
+     * @param types those of the values
+     * @param roots the expressions before the region, which are no longer {@linkplain Trace#roots roots} of the trace
+     */
+    record Enters(List<Class<?>> types, List<Value.Expression> roots) implements Test {}
 
     /** Whether a part of the row is null. */
     record IsNull(InputShape value) implements Test {}

@@ -29,6 +29,7 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
 
@@ -74,6 +75,9 @@ final class ExecutionPath {
     /** Null unless the trace is to find out whether the function returns an empty list. */
     @Nullable
     EmptyLists emptyLists;
+
+    /** Null unless the branches of regions are traced separately. */
+    private @Nullable RegionPath regions;
 
     /** The tests so far and their answers. The first answers are prescribed, and later ones are false only in a trace. */
     private final List<Test> tests = new ArrayList<>();
@@ -136,6 +140,18 @@ final class ExecutionPath {
                 : traversal == null ? analysis.result() : traversal.outcome(analysis.result());
         return new Trace(
                 path.tests, result, Objects.requireNonNull(path.expressions).roots());
+    }
+
+    /** Returns the trace that {@link LambdaAnalyzer#traceRegions} describes. */
+    static Trace traceRegions(InputShape rows, List<Boolean> answers, Function<Findings, Analysis> interpreter) {
+        ExecutionPath path = new ExecutionPath(rows, answers, new int[] {TRACE_BUDGET}, Purpose.TRACE);
+        RegionPath regions = new RegionPath(path);
+        path.regions = regions;
+        Analysis analysis = interpreter.apply(path.findings);
+        return new Trace(
+                path.tests,
+                regions.outcome(analysis.isRemovable() ? analysis.result() : null),
+                Objects.requireNonNull(path.expressions).roots());
     }
 
     /** Returns the trace that {@link LambdaAnalyzer#traceEmptyResult} describes. */
@@ -282,6 +298,19 @@ final class ExecutionPath {
         } catch (IllegalAccessException e) {
             return null;
         }
+    }
+
+    /**
+     * Returns where the path goes on instead of executing an instruction, and updates the frame: after a region or a folded loop, or
+     * in the handler of an exception. Returns null if it executes the instruction.
+     */
+    @Nullable
+    AbstractInsnNode skip(Class<?> owner, MethodNode code, AbstractInsnNode next, Frame<Value> frame) {
+        AbstractInsnNode instead = regions == null ? null : regions.skip(owner, code, next, frame);
+        instead = instead != null ? instead : loops.skip(owner, code, next, frame);
+        return instead != null || expressions == null
+                ? instead
+                : CaughtParses.handlerOf(this, owner, code, next, frame);
     }
 
     /**

@@ -131,7 +131,8 @@ public final class Fold {
         return rest.part(PartsRead.KEY, type);
     }
 
-    private static Value nested(List<Value> values) {
+    /** Returns pairs, each of a value and the later ones. */
+    static Value nested(List<Value> values) {
         Value rest = Value.Special.UNREAD;
         for (int i = values.size() - 1; i >= 0; i--) {
             rest = new Value.Struct(Pair.class, List.of(values.get(i), rest));

@@ -154,6 +154,20 @@ public final class LambdaAnalyzer {
     }
 
     /**
+     * Traces a function with a {@linkplain Decision.Enters test for each region} whose branches meet again.
+     *
+     * @param rows the shape of pairs of the function's argument and an array. Those of its elements that are pairs are the values of
+     *     the regions that the answers skip, in their order. The trace has no result if it would skip another one.
+     */
+    public static Trace traceRegions(SerializableFunction<?, ?> function, InputShape rows, List<Boolean> answers) {
+        return cachedTrace(
+                function,
+                RegionPath.ARGUMENT,
+                List.of(rows, RegionPath.class, answers),
+                onPath -> ExecutionPath.traceRegions(rows, answers, onPath));
+    }
+
+    /**
      * Traces the function of a {@code flatMap}. The result is 0 if the function does nothing but return an empty list on
      * this path, and otherwise 1.
      */

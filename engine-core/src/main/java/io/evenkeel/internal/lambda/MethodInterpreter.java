@@ -172,10 +172,10 @@ final class MethodInterpreter extends Interpreter<Value> {
         AbstractInsnNode next = start;
         while (next != null && !isEnd.test(next)) {
             AbstractInsnNode current = next;
-            AbstractInsnNode afterLoop = path == null ? null : path.loops.skip(owner, code, current, frame);
-            next = afterLoop != null || path == null ? afterLoop : path.successor(code.instructions, current, frame);
+            AbstractInsnNode instead = path == null ? null : path.skip(owner, code, current, frame);
+            next = instead != null || path == null ? instead : path.successor(code.instructions, current, frame);
             try {
-                if (afterLoop == null && current.getOpcode() >= 0) {
+                if (instead == null && current.getOpcode() >= 0) {
                     frame.execute(current, this);
                 }
             } catch (AnalyzerException e) {

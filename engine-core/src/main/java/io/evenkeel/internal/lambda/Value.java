@@ -408,6 +408,12 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         /** The length of that array. It takes the string, an ASCII separator or the pattern and the limit. */
         public static final String SPLIT_COUNT = "splitCount";
 
+        /**
+         * Is 1 for a string of ASCII without a digit, and otherwise 0. It takes the string, and 1 if it is also 0 for what may be
+         * {@code NaN} or {@code Infinity}.
+         */
+        public static final String LACKS_NUMBER = "lacksNumber";
+
         /** The constructor of {@code BigDecimal} from a string. */
         public static final String PARSE_DECIMAL = "parseDecimal";
 

@@ -13,8 +13,7 @@ public final class DetachedRows {
      * Returns a row that is safe to retain: the row itself, or a copy if it is detachable or is a pair or groups that
      * hold a detachable value.
      */
-    @SuppressWarnings({"NullAway", "ReferenceEquality"
-    }) // a pair may hold nulls; a value that needs no copy is returned as it is
+    @SuppressWarnings({"NullAway", "ReferenceEquality"}) // a pair may hold nulls; few values need a copy
     public static @Nullable Object detach(@Nullable Object row) {
         if (row instanceof Detachable detachable) {
             return detachable.detached();

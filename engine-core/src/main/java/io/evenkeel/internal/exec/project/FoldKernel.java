@@ -87,11 +87,7 @@ final class FoldKernel implements VectorProgram.Step {
         ResultForms layout = new ResultForms(0);
         fold.types().forEach(type -> forms.add(layout.ofType(type)));
         int width = layout.end();
-        RowForm rest = new RowForm.Unread();
-        for (int i = forms.size() - 1; i >= 0; i--) {
-            rest = Struct.pair(forms.get(i), rest);
-        }
-        this.variables = rest;
+        this.variables = ResultForms.nested(forms);
         resources.reserve(OWN_REGISTERS * (1 + width));
 
         ElementCollector collector = fold.collector();

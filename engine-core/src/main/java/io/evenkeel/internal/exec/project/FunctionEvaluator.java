@@ -28,9 +28,8 @@ final class FunctionEvaluator {
         if (records.reads().rules().eliminatesCalls()) {
             MemoizedColumns.of(records.form(), computed, this::call).ifPresent(shortcuts::add);
             if (VectorizedFunction.paysToStore(records.form(), function, computed)) {
-                VectorizedFunction vectorized = VectorizedFunction.of(
-                        records.form(), function, computed.rows().form(), computed.firstColumn());
-                vectorized.fallBackTo(this::call);
+                VectorizedMap vectorized = new VectorizedMap(
+                        records.form(), function, computed.rows().form(), computed.firstColumn(), this::call);
                 // Arithmetic on decimals costs less than looking its results up, and few of its inputs repeat.
                 if (computed.areNumbers() && records.form().hasType(computed.used(), BigDecimal.class)) {
                     shortcuts.addFirst(vectorized);
@@ -66,8 +65,8 @@ final class FunctionEvaluator {
 
     private void giveUp() {
         ColumnFunction failed = shortcuts.remove();
-        if (failed instanceof MemoizedColumns memo && shortcuts.peek() instanceof VectorizedFunction next) {
-            next.resources.expectDistinct(memo.distinctColumns());
+        if (failed instanceof MemoizedColumns memo && shortcuts.peek() instanceof VectorizedMap next) {
+            next.expectDistinct(memo.distinctColumns());
         }
     }
 

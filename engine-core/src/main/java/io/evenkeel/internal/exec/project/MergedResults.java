@@ -28,6 +28,10 @@ final class MergedResults {
         this.merged = Vector.array(types.size());
     }
 
+    int columns() {
+        return merged.length;
+    }
+
     void clear() {
         parts.clear();
         filled = 0;

@@ -83,6 +83,18 @@ final class ParseKernels {
         return number;
     }
 
+    /** See {@link Expression#LACKS_NUMBER}. The JDK also accepts the digits of other scripts. */
+    static boolean lacksNumber(byte[] bytes, int start, int end, boolean hasWords) {
+        for (int at = start; at < end; at++) {
+            byte next = bytes[at];
+            boolean mayBeInWord = next == 'I' || (next == 'N' && at > start && bytes[at - 1] == 'a');
+            if (next < 0 || isDigit(next) || (hasWords && mayBeInWord)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static boolean isDigit(byte character) {
         return character >= '0' && character <= '9';
     }

@@ -33,6 +33,15 @@ final class ResultForms {
         return of(type, null, 0);
     }
 
+    /** Returns the form of pairs, each of one of some values and the later ones. */
+    static RowForm nested(List<RowForm> values) {
+        RowForm rest = new RowForm.Unread();
+        for (int i = values.size() - 1; i >= 0; i--) {
+            rest = RowForm.Struct.pair(values.get(i), rest);
+        }
+        return rest;
+    }
+
     /** Returns the form of values like an example, which also shows the classes of the components of a pair. */
     RowForm like(Object example) {
         return of(Object.class, example, 0);

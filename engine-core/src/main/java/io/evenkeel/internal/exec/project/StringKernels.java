@@ -63,6 +63,9 @@ final class StringKernels {
                     "String.toLowerCase(String,Locale)",
                     "String.toUpperCase(String,Locale)" ->
                 hasAsciiCases(call) ? (bytes, start, end, first, second) -> range(start, end) : null;
+            case Expression.LACKS_NUMBER + "(String,int)" ->
+                (bytes, start, end, hasWords, second) ->
+                        ParseKernels.lacksNumber(bytes, start, end, hasWords != 0) ? 1 : 0;
             case Expression.SPLIT_PART + "(String,int,int,int)" -> {
                 int limit = (int) ExpressionCompiler.literal(call.operands().get(3));
                 yield (bytes, start, end, first, index) -> part(bytes, start, end, separator, index, limit);

@@ -8,9 +8,9 @@ import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.Trace;
 import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates a function on vectors, without calling it and without creating objects. Its branches split the rows of a
  * batch, as SQL's {@code CASE} does, and each path computes its expressions for only its own rows, unless an earlier test has. A path is
  * {@linkplain LambdaAnalyzer#trace traced} and compiled when the first row takes it, which also proves that it is pure.
+ * When it is {@link #merging}, the paths through a region end there, and all rows go on together with its values as further columns.
  *
  * <p>It gives up if an operation would throw or overflow, or a row takes a path that is not understood. The function is
  * then called, which defines the result and reports any failure. With a {@linkplain #fallBackTo fallback}, it is called
@@ -35,17 +36,19 @@ final class VectorizedFunction implements ColumnFunction {
 
     static final int MAX_COLUMNS = 64;
 
-    private final RowForm form;
-    private final Function<List<Boolean>, Trace> tracer;
-    private final RowForm resultForm;
-    private final int firstColumn;
-    private final int width;
-    final FunctionResources resources;
-    private final MergedResults results;
-    private @Nullable Node root;
-    private int paths;
+    private static final int MAX_REGIONS = 64;
 
-    /** The number of rows in the current batch. */
+    private final PathScope whole;
+    private final BiFunction<RowForm, List<Boolean>, Trace> tracer;
+    final FunctionResources resources;
+    private @Nullable Node root;
+    private int maxPaths = MAX_PATHS;
+    private int paths;
+    private int regions;
+
+    /** The length of the current batch, and the number of its rows that are evaluated. */
+    private int batchLength;
+
     private int batchRows;
 
     private @Nullable ColumnFunction fallback;
@@ -55,36 +58,38 @@ final class VectorizedFunction implements ColumnFunction {
      * @param resultForm the form of the results. Its columns before {@code firstColumn} are known to be copied from the input.
      */
     VectorizedFunction(RowForm form, Function<List<Boolean>, Trace> tracer, RowForm resultForm, int firstColumn) {
-        this(form, tracer, resultForm, firstColumn, new FunctionResources());
+        this(
+                PathScope.of(form, resultForm, firstColumn),
+                (same, answers) -> tracer.apply(answers),
+                new FunctionResources());
     }
 
     /** Creates a function that runs within another one, and counts towards its memory. */
     VectorizedFunction(
             RowForm form, Function<List<Boolean>, Trace> tracer, RowForm resultForm, FunctionResources outer) {
-        this(form, tracer, resultForm, 0, new FunctionResources(outer));
+        this(PathScope.of(form, resultForm, 0), (same, answers) -> tracer.apply(answers), new FunctionResources(outer));
     }
 
     private VectorizedFunction(
-            RowForm form,
-            Function<List<Boolean>, Trace> tracer,
-            RowForm resultForm,
-            int firstColumn,
-            FunctionResources resources) {
-        this.resources = resources;
-        List<Class<?>> types =
-                Arrays.stream(resultForm.types()).skip(firstColumn).toList();
-        this.form = form;
+            PathScope whole, BiFunction<RowForm, List<Boolean>, Trace> tracer, FunctionResources resources) {
+        this.whole = whole;
         this.tracer = tracer;
-        this.resultForm = resultForm;
-        this.firstColumn = firstColumn;
-        this.width = types.size();
-        this.results = new MergedResults(types);
+        this.resources = resources;
     }
 
     static VectorizedFunction of(
             RowForm form, SerializableFunction<Object, Object> function, RowForm resultForm, int firstColumn) {
         return new VectorizedFunction(
                 form, answers -> LambdaAnalyzer.trace(function, form, answers), resultForm, firstColumn);
+    }
+
+    /** Works like {@link #of}, but merges the branches of each {@linkplain Decision.Enters region}. */
+    static VectorizedFunction merging(
+            RowForm form, SerializableFunction<Object, Object> function, RowForm resultForm, int firstColumn) {
+        return new VectorizedFunction(
+                PathScope.of(PathScope.withSkipped(form, List.of()), resultForm, firstColumn),
+                (input, answers) -> LambdaAnalyzer.traceRegions(function, input, answers),
+                new FunctionResources());
     }
 
     /**
@@ -124,17 +129,29 @@ final class VectorizedFunction implements ColumnFunction {
         fallback = calls;
     }
 
+    /** Makes it give up at fewer paths than usual. */
+    void limitPaths(int limit) {
+        maxPaths = limit;
+    }
+
+    /** Returns whether it has needed more paths than it may have. */
+    boolean hasTooManyPaths() {
+        return paths > maxPaths;
+    }
+
     @Override
     public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count) {
+        MergedResults results = whole.results();
         try {
             results.clear();
+            batchLength = rows;
             batchRows = count;
             if (fallback != null) {
                 resources.declined.allow(count);
             }
             resources.matches.values().forEach(RegexMatches::clear);
             if (count > 0) {
-                root = root == null ? new Node(List.of(), trace(List.of()), null) : root;
+                root = root == null ? new Node(whole, List.of(), newPath(whole, List.of()), null) : root;
                 root.evaluate(columns, positions, count);
             }
             int[] declined = resources.declined.toArray();
@@ -151,9 +168,9 @@ final class VectorizedFunction implements ColumnFunction {
         }
     }
 
-    private Trace trace(List<Boolean> answers) {
-        NotVectorizableException.unless(++paths <= MAX_PATHS);
-        return tracer.apply(answers);
+    private Trace newPath(PathScope scope, List<Boolean> answers) {
+        NotVectorizableException.unless(++paths <= maxPaths);
+        return tracer.apply(scope.input(), answers);
     }
 
     /** Independent branches multiply the paths, of which most have few rows. Those are left to calls. */
@@ -181,10 +198,15 @@ final class VectorizedFunction implements ColumnFunction {
 
     /** The rest of the function after some answers to its tests. */
     private final class Node {
+        private final PathScope scope;
         private final List<Boolean> answers;
         private final Trace trace;
         private @Nullable ResultProgram result;
         private @Nullable BranchProgram branch;
+
+        /** The scope within the region that starts here; null if there is none. */
+        private @Nullable PathScope region;
+
         private @Nullable Node ifTrue;
         private @Nullable Node ifFalse;
         private boolean isDeclined;
@@ -197,7 +219,8 @@ final class VectorizedFunction implements ColumnFunction {
         /** The compiler of the last test up to and including this node; null if there is none. */
         private @Nullable ExpressionCompiler tested;
 
-        Node(List<Boolean> answers, Trace trace, @Nullable ExpressionCompiler tested) {
+        Node(PathScope scope, List<Boolean> answers, Trace trace, @Nullable ExpressionCompiler tested) {
+            this.scope = scope;
             this.answers = answers;
             this.trace = trace;
             this.tested = tested;
@@ -209,16 +232,21 @@ final class VectorizedFunction implements ColumnFunction {
         }
 
         private void compile() {
-            ExpressionCompiler compiler = new ExpressionCompiler(form, resources, tested);
+            ExpressionCompiler compiler = new ExpressionCompiler(scope.input(), resources, tested);
             if (answers.size() >= trace.tests().size()) {
-                result = new ResultProgram(compiler, trace, resultForm, firstColumn, width);
+                result = new ResultProgram(compiler, trace, scope.resultForm(), scope.firstColumn(), scope.width());
             } else if (trace.tests().get(answers.size()) instanceof Decision.Initialized used) {
                 initialize(used.type());
+            } else if (trace.tests().get(answers.size()) instanceof Decision.Enters entry) {
+                NotVectorizableException.unless(regions < MAX_REGIONS);
+                entry.roots().forEach(compiler::compile);
+                region = scope.inside(entry.types());
+                tested = compiler;
             } else {
                 branch = new BranchProgram(compiler, trace.tests().get(answers.size()));
                 tested = compiler;
             }
-            registers = compiler.program.size();
+            registers = compiler.program.size() + (region == null ? 0 : region.width());
         }
 
         void evaluate(Vector[] columns, int[] positions, int count) {
@@ -230,7 +258,9 @@ final class VectorizedFunction implements ColumnFunction {
             if (isDeclined) {
                 decline(positions, count);
             } else if (result != null) {
-                results.add(result.run(columns, positions, count), positions, count);
+                scope.results().add(result.run(columns, positions, count), positions, count);
+            } else if (region != null) {
+                merge(region, columns, positions, count);
             } else if (test == null) {
                 next(true).evaluate(columns, positions, count);
             } else {
@@ -247,9 +277,18 @@ final class VectorizedFunction implements ColumnFunction {
             }
         }
 
+        /** Takes all rows through a region, and then on from its end. */
+        private void merge(PathScope inside, Vector[] columns, int[] positions, int count) {
+            long version = resources.declined.version();
+            Objects.requireNonNull(tested).program.run(columns, positions, count);
+            inside.results().clear();
+            descend(true, columns, positions, count, version);
+            descend(false, inside.appendResults(columns, batchLength), positions, count, version);
+        }
+
         /** Leaves out the rows that were declined since a version, whose answers are meaningless. */
         private void descend(boolean answer, Vector[] columns, int[] positions, int count, long version) {
-            if (answer && ifTrue == null && isNotWorthAPath(count)) {
+            if (answer && ifTrue == null && region == null && isNotWorthAPath(count)) {
                 decline(positions, count);
                 return;
             } else if (resources.declined.version() == version) {
@@ -270,12 +309,16 @@ final class VectorizedFunction implements ColumnFunction {
         private Node addNext(boolean answer) {
             List<Boolean> longer =
                     Stream.concat(answers.stream(), Stream.of(answer)).toList();
-            if (answer) {
-                ifTrue = new Node(longer, trace(longer), tested);
-                return ifTrue;
+            Node next;
+            if (region == null) {
+                next = new Node(scope, longer, answer ? newPath(scope, longer) : trace, tested);
+            } else {
+                PathScope other = answer ? region : scope.after(region, regions++);
+                next = new Node(other, longer, tracer.apply(other.input(), longer), tested);
             }
-            ifFalse = new Node(longer, trace, tested);
-            return ifFalse;
+            ifTrue = answer ? next : ifTrue;
+            ifFalse = answer ? ifFalse : next;
+            return next;
         }
     }
 }

@@ -29,7 +29,7 @@ final class DeclinedRowsTest {
 
     /** Checks the results of three batches, and returns the number of calls; -1 if it gave up. */
     private static int calls(int rowsPerBadOne) {
-        List<String> bad = List.of("x,a,1", "5,b,-", "7", "");
+        List<String> bad = List.of("1x,a,1", "5,b,1-", "7", "8,");
         List<Line> lines = IntStream.range(0, 2_000)
                 .mapToObj(row -> new Line(
                         row / 2 % rowsPerBadOne == 0

@@ -2,8 +2,10 @@ package io.evenkeel.internal.exec.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.spill.TestBatches;
@@ -31,14 +33,24 @@ public final class TestColumns {
     }
 
     static <T> boolean isVectorized(List<T> input, ColumnRows rows, SerializableFunction<T, ?> typed) throws Exception {
+        evaluates(input, rows, typed, true);
+        return evaluates(input, rows, typed, false);
+    }
+
+    /** Does the same with or without {@linkplain VectorizedFunction#merging merging} the branches. */
+    @CanIgnoreReturnValue
+    static <T> boolean evaluates(List<T> input, ColumnRows rows, SerializableFunction<T, ?> typed, boolean merges)
+            throws Exception {
         SerializableFunction<Object, Object> function = Projections.untyped(typed);
         ComputedColumns computed = rows.records()
                 .computed(function, rows.columns().length)
                 .orElseThrow(() -> new AssertionError(
                         LambdaAnalyzer.whyOpaque(function, rows.records().form())
                                 .orElse("no column holds its results")));
-        VectorizedFunction vectorized = VectorizedFunction.of(
-                rows.records().form(), function, computed.rows().form(), computed.firstColumn());
+        RowForm form = rows.records().form();
+        VectorizedFunction vectorized = merges
+                ? VectorizedFunction.merging(form, function, computed.rows().form(), computed.firstColumn())
+                : VectorizedFunction.of(form, function, computed.rows().form(), computed.firstColumn());
         for (IntPredicate selection : List.<IntPredicate>of(
                 row -> row < 700, row -> row % 3 == 1, row -> false, row -> row == 5, row -> true)) {
             int[] positions = IntStream.range(0, rows.size()).filter(selection).toArray();
