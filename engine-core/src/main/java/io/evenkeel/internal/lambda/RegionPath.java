@@ -63,10 +63,13 @@ final class RegionPath {
                         : next.equals(open.region().end()))) {
             values = valuesAtEnd(open);
             throw new IllegalStateException("the path ends");
+        } else if (open != null && !open.region().contains(code.instructions.indexOf(next))) {
+            throw new IllegalStateException("the path has left its region, and has no result");
         }
         Region region = Regions.of(owner, code).get(next);
+        // Skipping one that ends later would pass the end of the open one.
         if (region == null
-                || (open != null && Objects.equals(region.end(), open.region().end()))
+                || (open != null && region.endIndex() >= open.region().endIndex())
                 || !readsOnlyValues(region, frame)) {
             return null;
         }

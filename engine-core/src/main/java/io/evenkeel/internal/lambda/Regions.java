@@ -32,7 +32,8 @@ import org.objectweb.asm.tree.analysis.Frame;
 /**
  * Finds the parts of a method whose branches meet again, and leave only single values behind: conditional expressions, and
  * {@code if}, {@code switch} and {@code try} statements. One that contains a {@code return} extends to the end of the method.
- * An instance is confined to one thread.
+ * Two regions may overlap without nesting: a condition on the result of {@code a ? b : c} starts at {@code c}. An instance is
+ * confined to one thread.
  */
 final class Regions {
     private static final ClassValue<Map<MethodNode, Map<AbstractInsnNode, Region>>> FOUND = new ClassValue<>() {
@@ -49,6 +50,8 @@ final class Regions {
     /**
      * Code that is left only through its end, or by an exception that the method does not catch. Immutable.
      *
+     * @param startIndex the index of its first instruction
+     * @param endIndex the index after its last one
      * @param end the instruction after it; null if it ends the method
      * @param loaded the local variables that it reads before it assigns them, in the order of its instructions
      * @param stored those that it assigns
@@ -56,11 +59,17 @@ final class Regions {
      * @param types the types of these values, followed by that of the value that it pushes or returns, if there is one
      */
     record Region(
+            int startIndex,
+            int endIndex,
             @Nullable AbstractInsnNode end,
             List<Integer> loaded,
             List<Integer> stored,
             List<Integer> kept,
             List<Class<?>> types) {
+
+        boolean contains(int index) {
+            return startIndex <= index && index < endIndex;
+        }
 
         boolean hasResult() {
             return types.size() > kept.size();
@@ -215,6 +224,8 @@ final class Regions {
         return classes.isEmpty() || !classes.stream().allMatch(LogicalType::isSingleValue)
                 ? null
                 : new Region(
+                        start,
+                        end,
                         after == null ? null : code.get(end),
                         loaded.stream().boxed().toList(),
                         stored.stream().boxed().toList(),

@@ -87,12 +87,21 @@ final class ParseKernels {
     static boolean lacksNumber(byte[] bytes, int start, int end, boolean hasWords) {
         for (int at = start; at < end; at++) {
             byte next = bytes[at];
-            boolean mayBeInWord = next == 'I' || (next == 'N' && at > start && bytes[at - 1] == 'a');
-            if (next < 0 || isDigit(next) || (hasWords && mayBeInWord)) {
+            if (next < 0
+                    || isDigit(next)
+                    || (hasWords && (startsWith("NaN", bytes, at, end) || startsWith("Infinity", bytes, at, end)))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean startsWith(String word, byte[] bytes, int start, int end) {
+        int length = 0;
+        while (length < word.length() && start + length < end && bytes[start + length] == word.charAt(length)) {
+            length++;
+        }
+        return length == word.length();
     }
 
     private static boolean isDigit(byte character) {

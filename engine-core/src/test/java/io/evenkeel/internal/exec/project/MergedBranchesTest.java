@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("NullAway") // values may be null
 final class MergedBranchesTest {
     private static final Pattern NUMBERED = Pattern.compile("([a-z]+)(\\d)");
+    private static final List<String> WORDS = List.of("a", "bc");
     private static final List<Raw> ROWS = rows();
 
     record Raw(int bits, String name, String number, String day, Long count) {}
@@ -156,6 +157,39 @@ final class MergedBranchesTest {
     }
 
     @Test
+    void aConditionOnAConditionalExpressionKeepsTheValueOfItsIteration() throws Exception {
+        assertThat(isMerged(raw -> {
+                    int sum = 0;
+                    for (String word : WORDS) {
+                        for (int i = 0; i < 2; i++) {
+                            if ((i == 1 ? raw.bits() : raw.bits() >> 4) % 7 > 3) {
+                                sum += i + word.length();
+                            }
+                        }
+                    }
+                    return sum;
+                }))
+                .isTrue();
+        assertThat(isMerged(raw -> {
+                    int sum = 0;
+                    for (String word : WORDS) {
+                        if (word.equals("a")) {
+                            break;
+                        }
+                    }
+                    for (int i = 0; i < 3; i++) {
+                        if ((i % 2 == 1 ? raw.bits() >> i : raw.bits() >> (4 + i)) % 7 > 3) {
+                            sum += i + 1;
+                        }
+                    }
+                    return sum;
+                }))
+                .isTrue();
+        assertThat(isMerged(raw -> ((raw.bits() & 1) == 1 ? raw.bits() : raw.bits() >> 4) % 7 > 3 ? "high" : "low"))
+                .isTrue();
+    }
+
+    @Test
     void equalExpressionsOnTheValuesOfDifferentRegionsStayApart() throws Exception {
         assertThat(isMerged(raw -> {
                     String outer = raw.bits() % 3 == 0 ? "none" : word(raw.bits() % 2 == 0 ? "ab1" : "b");
@@ -234,7 +268,7 @@ final class MergedBranchesTest {
 
     @Test
     void onlyStringsThatCannotBeNumbersGoToTheHandler() throws Exception {
-        List<Raw> rows = Stream.of("N/A", "n/a", "", ".", "NaN", "-Infinity", " NaN ", "1.5")
+        List<Raw> rows = Stream.of("N/A", "n/a", "", ".", "MISSING", "Inf", "Na", "NaN", "-Infinity", " NaN ", "1.5")
                 .map(number -> new Raw(0, "", number, "", 0L))
                 .toList();
         SerializableFunction<Raw, Double> function = raw -> {
