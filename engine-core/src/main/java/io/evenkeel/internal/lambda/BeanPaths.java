@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /**
  * Analyses a function that fills new beans as if it built records of their fields. Confined to one thread.
@@ -93,7 +90,7 @@ final class BeanPaths {
             return false;
         }
         for (AbstractInsnNode next : code.instructions) {
-            for (LabelNode target : targets(next)) {
+            for (AbstractInsnNode target : Regions.targets(next)) {
                 if (code.instructions.indexOf(target) < code.instructions.indexOf(next)) {
                     return false;
                 }
@@ -120,7 +117,7 @@ final class BeanPaths {
         } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             return null;
         }
-        List<AbstractInsnNode> next = new ArrayList<>(targets(current));
+        List<AbstractInsnNode> next = new ArrayList<>(Regions.targets(current));
         if (next.isEmpty() || (current instanceof JumpInsnNode && opcode != Opcodes.GOTO)) {
             next.add(current.getNext());
         }
@@ -132,20 +129,6 @@ final class BeanPaths {
             remaining.add(next.size() - 1);
         }
         return next.get(remaining.get(passed++));
-    }
-
-    private static List<LabelNode> targets(AbstractInsnNode instruction) {
-        List<LabelNode> all = new ArrayList<>();
-        if (instruction instanceof JumpInsnNode jump) {
-            all.add(jump.label);
-        } else if (instruction instanceof TableSwitchInsnNode table) {
-            all.addAll(table.labels);
-            all.add(table.dflt);
-        } else if (instruction instanceof LookupSwitchInsnNode lookup) {
-            all.addAll(lookup.labels);
-            all.add(lookup.dflt);
-        }
-        return all.size() > 1 ? all.stream().distinct().toList() : all;
     }
 
     /** Ends a path on which the function throws. No method on a path has a handler. */

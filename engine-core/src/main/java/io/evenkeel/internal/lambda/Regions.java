@@ -142,7 +142,7 @@ final class Regions {
         return frame == null ? -1 : frame.getStackSize();
     }
 
-    /** Returns the instructions that one may jump to. */
+    /** Returns the distinct instructions that one may jump to. */
     static List<LabelNode> targets(AbstractInsnNode next) {
         List<LabelNode> targets = new ArrayList<>();
         if (next instanceof JumpInsnNode jump) {
@@ -154,7 +154,7 @@ final class Regions {
             targets.addAll(lookup.labels);
             targets.add(lookup.dflt);
         }
-        return targets;
+        return targets.size() > 1 ? targets.stream().distinct().toList() : targets;
     }
 
     /** Returns the shortest region that contains the instructions from one index to another; null if there is none. */
