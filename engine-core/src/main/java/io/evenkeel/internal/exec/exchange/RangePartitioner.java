@@ -8,6 +8,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +31,7 @@ final class RangePartitioner {
     /** The row type that {@link #words} was computed for. */
     private @Nullable RowType wordType;
 
-    /** The bounds as comparable words; null if they are not all numbers of that type. */
+    /** The first word of each bound, made comparable; null if the bounds have none in that type. */
     private long @Nullable [] words;
 
     /** The dictionary of the last keys, and each entry's partition plus 1; 0 where it is not computed yet. */
@@ -66,25 +67,30 @@ final class RangePartitioner {
     }
 
     void partition(Batch keys, int[] into) {
-        long[] comparable = words(keys.rowType());
-        if (comparable != null) {
-            partitionWords(keys, comparable, into);
+        long[] ofBounds = words(keys.rowType());
+        Batch field = ofBounds == null ? null : firstField(keys);
+        if (ofBounds != null && field != null) {
+            partitionWords(keys, field, ofBounds, into);
         } else if (keys.rowType().kind() == RowType.Kind.ENCODED) {
             partitionEntries(keys, into);
         } else {
-            if (decoder == null || !decoder.rowType().equals(keys.rowType())) {
-                decoder = new RowDecoder(keys.rowType());
-            }
-            IntFunction<@Nullable Object> objects = decoder.of(keys);
+            IntFunction<@Nullable Object> objects = objects(keys);
             for (int row = 0; row < keys.size(); row++) {
                 into[row] = partition(objects.apply(row));
             }
         }
     }
 
-    /** Returns whether keys of a type are compared with the bounds without creating objects. */
+    private IntFunction<@Nullable Object> objects(Batch keys) {
+        if (decoder == null || !decoder.rowType().equals(keys.rowType())) {
+            decoder = new RowDecoder(keys.rowType());
+        }
+        return decoder.ofUnchanging(keys);
+    }
+
+    /** Returns whether keys of a type are compared with the bounds without creating any object. */
     boolean comparesWords(RowType keys) {
-        return words(keys) != null;
+        return keys.kind() == RowType.Kind.NUMBER && words(keys) != null;
     }
 
     @SuppressWarnings("ReferenceEquality") // only a cache key
@@ -93,31 +99,62 @@ final class RangePartitioner {
             wordType = type;
             words = null;
             if (order instanceof KeyOrder
-                    && type.kind() == RowType.Kind.NUMBER
+                    && firstField(new Batch(type)) != null
                     && Arrays.stream(bounds).allMatch(type.ownCodec()::accepts)) {
-                Batch column = new Batch(type);
+                Batch keys = new Batch(type);
                 ByteWriter scratch = new ByteWriter(0);
-                Arrays.stream(bounds).forEach(bound -> column.add(bound, scratch));
-                PrimitiveKind kind = PrimitiveKind.of(type.type());
-                words = IntStream.range(0, bounds.length)
-                        .mapToLong(i -> kind.ordered(column.column(0).get(i)) ^ flip)
-                        .toArray();
+                Arrays.stream(bounds).forEach(bound -> keys.add(bound, scratch));
+                Batch field = firstField(keys);
+                words = field == null
+                        ? null
+                        : IntStream.range(0, bounds.length)
+                                .mapToLong(i ->
+                                        kindOf(field).ordered(field.column(0).get(i)) ^ flip)
+                                .toArray();
             }
         }
         return words;
     }
 
-    private void partitionWords(Batch keys, long[] comparable, int[] into) {
-        PrimitiveKind kind = PrimitiveKind.of(keys.rowType().type());
-        long[] column = keys.column(0).words(keys.size());
-        for (int row = 0; row < keys.size(); row++) {
-            long key = kind.ordered(column[row]) ^ flip;
-            int low = 0;
-            for (int length = comparable.length; length > 0; length >>>= 1) {
-                int half = (length + 1) >>> 1;
-                low += comparable[low + half - 1] < key ? half : 0;
+    /** Returns the first sort field if it has no null, and a smaller first word means a smaller value; otherwise null. */
+    private @Nullable Batch firstField(Batch keys) {
+        Batch field = keys;
+        if (((KeyOrder) order).fields().size() > 1) {
+            Batch pairs = keys.present(); // the pairs that hold the fields are never null
+            if (pairs.rowType().kind() != RowType.Kind.PARTS) {
+                return null;
             }
-            into[row] = isRepeated[low] && comparable[low] == key ? low + 1 : low;
+            field = pairs.keys();
+        }
+        RowType type = field.rowType().withoutNull();
+        boolean isOrdered = type.kind() == RowType.Kind.NUMBER
+                || (type.kind() == RowType.Kind.LOGICAL && type.type() != BigDecimal.class);
+        return isOrdered && (field.size() == 0 || !field.hasNull()) ? field.present() : null;
+    }
+
+    private static PrimitiveKind kindOf(Batch field) {
+        return field.rowType().kind() == RowType.Kind.NUMBER
+                ? PrimitiveKind.of(field.rowType().type())
+                : PrimitiveKind.LONG;
+    }
+
+    /** A key is created only if its first word is that of a bound, and is not all of the key. */
+    private void partitionWords(Batch keys, Batch field, long[] ofBounds, int[] into) {
+        PrimitiveKind kind = kindOf(field);
+        long[] column = field.column(0).words(keys.size());
+        IntFunction<@Nullable Object> objects = keys.rowType().kind() == RowType.Kind.NUMBER ? null : objects(keys);
+        for (int row = 0; row < keys.size(); row++) {
+            long word = kind.ordered(column[row]) ^ flip;
+            int low = 0;
+            for (int length = ofBounds.length; length > 0; length >>>= 1) {
+                int half = (length + 1) >>> 1;
+                low += ofBounds[low + half - 1] < word ? half : 0;
+            }
+            if (low == ofBounds.length || ofBounds[low] != word) {
+                into[row] = low;
+            } else {
+                into[row] = objects != null ? partition(objects.apply(row)) : isRepeated[low] ? low + 1 : low;
+            }
         }
     }
 
