@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fills one vector, batch after batch, and decides how its values are stored. While values repeat, all batches share one
- * {@link Dictionary} in which equal values have one id. Once most values turn out to be distinct, each batch gets a flat
+ * {@link Dictionary} in which values are looked up. Once most values turn out to be distinct, each batch gets a flat
  * dictionary and nothing is hashed any more. The choice changes only between batches.
  *
  * <p>Values of the JDK's immutable classes are encoded. Others, and very large ones, are stored as the objects that
@@ -254,6 +254,18 @@ public final class VectorWriter {
         int id = hasRoom(length) ? dictionary.addUtf8(bytes, start, length) : -1;
         if (id >= 0) {
             setWord(row, intern(id));
+        }
+        return id >= 0;
+    }
+
+    /**
+     * Does the same for a string that the caller knows to be new to it. A large dictionary takes it without a lookup, which would
+     * miss the CPU cache, and so may get a second entry for it.
+     */
+    public boolean setNewUtf8(int row, byte[] bytes, int start, int length) {
+        int id = hasRoom(length) ? dictionary.addUtf8(bytes, start, length) : -1;
+        if (id >= 0) {
+            setWord(row, dictionary.exceedsCache() ? id : intern(id));
         }
         return id >= 0;
     }

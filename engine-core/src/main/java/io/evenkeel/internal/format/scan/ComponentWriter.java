@@ -183,6 +183,12 @@ public final class ComponentWriter {
         return isString && length >= 0 && value.setUtf8(row, slices.bytes(), slices.starts()[index], length);
     }
 
+    /** Does the same for the first of some slices, whose bytes the caller has not seen before. */
+    boolean setNewUtf8(int row, Slices slices) {
+        int length = slices.lengths()[0];
+        return length >= 0 && value.setNewUtf8(row, slices.bytes(), slices.starts()[0], length);
+    }
+
     /** Sets consecutive rows from the first slices, except those without bytes. Returns false if they have to be set one by one. */
     boolean setAllUtf8(int row, Slices slices, int count) {
         return takesBytes()

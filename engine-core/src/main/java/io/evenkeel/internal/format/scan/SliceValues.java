@@ -202,7 +202,7 @@ public final class SliceValues {
             single.starts()[0] = slices.starts()[row];
             single.lengths()[0] = slices.lengths()[row];
             quoting.unquote(single, 1);
-            if (into.setUtf8(position, single, 0)) {
+            if (into.setNewUtf8(position, single)) {
                 return true;
             }
         }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -79,6 +80,36 @@ class SliceValuesTest {
                 }
             }
         });
+    }
+
+    @Test
+    void aLargeDictionaryTakesStringsAsBytesAndAsObjects() {
+        SplittableRandom random = new SplittableRandom(1);
+        ScanBatch open = ScanBatch.of(Word.class).orElseThrow();
+        SliceValues values = new SliceValues(slices, Quoting.NONE, row -> texts[row], null, 1);
+        for (int batch = 0; batch < 80; batch++) {
+            List<Word> expected = new ArrayList<>();
+            while (open.room() > 0) {
+                Word word = new Word("w" + (random.nextBoolean() ? 0 : random.nextInt(30_000)));
+                byte[] bytes = Objects.requireNonNull(word.word()).getBytes(StandardCharsets.UTF_8);
+                slices.pointInto(Arrays.copyOf(bytes, bytes.length + Slices.SLACK));
+                slices.starts()[0] = 0;
+                slices.lengths()[0] = bytes.length;
+                if (random.nextInt(10) == 0) {
+                    open.add(word);
+                } else {
+                    open.added(values.write(open.column(0), open.size(), 1));
+                }
+                expected.add(word);
+            }
+            ColumnRows rows = open.rows();
+            assertThat(IntStream.range(0, rows.size()).mapToObj(rows::row).toList())
+                    .isEqualTo(expected);
+            open.clear();
+        }
+        assertThat(open.column(0).dictionary().size())
+                .as("some strings have two entries")
+                .isBetween(30_002, 60_000);
     }
 
     @Test
