@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Row;
 import io.evenkeel.stats.LongAccumulator;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +114,46 @@ final class WindowLimitTest {
                 .isLessThan(ROWS * 2 / 5)
                 .isEqualTo(rowsShuffledWithout("Vectorize"))
                 .isEqualTo(rowsShuffledWithout("EliminatePureCalls"));
+    }
+
+    private static Dataset<Row> top(EngineSession session, SerializableBiFunction<Row, Long, Row> select) {
+        return ParquetFiles.read(session, directory.resolve("sales").toString())
+                .records()
+                .window(row -> row.select("shop"), descending((Row row) -> row.getDouble("amount")))
+                .select(rank(), select)
+                .filter(row -> row.getLong("rank") <= 4);
+    }
+
+    @Test
+    void aRankThatIsAddedToARowIsALimit() {
+        try (EngineSession session = open("")) {
+            Dataset<Row> top =
+                    top(session, (row, rank) -> row.drop("shop", "amount").with("rank", ColumnType.LONG, rank));
+
+            assertThat(top.schema().names()).containsExactly("id", "note", "rank");
+            assertThat(shuffled).as("the schema needs no job").hasValue(0);
+            assertThat(byId(top.toRecords(Ranked.class).collect())).isEqualTo(expected());
+            assertThat(shuffled).hasValueLessThan(ROWS * 2 / 5);
+        }
+    }
+
+    @Test
+    void aColumnThatNoLongerHoldsTheRankIsNoLimit() {
+        try (EngineSession session = open("")) {
+            assertThat(top(
+                                    session,
+                                    (row, rank) -> row.with("rank", ColumnType.LONG, rank)
+                                            .with("rank", 1L))
+                            .count())
+                    .isEqualTo(ROWS);
+            assertThat(top(
+                                    session,
+                                    (row, rank) -> row.with("rank", ColumnType.LONG, rank)
+                                            .rename("rank", "old")
+                                            .rename("id", "rank"))
+                            .count())
+                    .isEqualTo(5);
+        }
     }
 
     /** Most ranges have only unique keys and are not tested, and a few have a hot one. */

@@ -112,7 +112,12 @@ final class RowCalls {
         }
         findings.mayThrow();
         arguments.subList(1, arguments.size()).forEach(findings::consume);
-        return change;
+        // Whatever the schema, a column that is given with its type has this value if the call returns.
+        ColumnType given = type == null && arguments.size() == 4 ? constant(arguments.get(2), ColumnType.class) : null;
+        return given != null && arguments.get(3) instanceof Value.Input input
+                ? new Value.ChangedRow(
+                        change.row(), change.column(), null, change.columnType(), casts.toColumn(input, given))
+                : change;
     }
 
     /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */

@@ -142,7 +142,11 @@ record KnownSchemas(List<Schema> own, List<KnownSchemas> sides, List<Schema> gro
     }
 
     private RowForm form() {
-        return form(IntStream.iterate(0, number -> number + 1).iterator()::nextInt);
+        return form(columnNumbers());
+    }
+
+    private static IntSupplier columnNumbers() {
+        return IntStream.iterate(0, number -> number + 1).iterator()::nextInt;
     }
 
     private RowForm form(IntSupplier next) {
@@ -151,10 +155,19 @@ record KnownSchemas(List<Schema> own, List<KnownSchemas> sides, List<Schema> gro
         } else if (own.size() != 1) {
             return new RowForm.Column(next.getAsInt(), Object.class);
         }
+        return new RowForm.OrNull(next.getAsInt(), formOf(own.get(0), next));
+    }
+
+    /** Returns the form of rows that have a schema and are not null. */
+    static RowForm formOf(Schema schema) {
+        return formOf(schema, columnNumbers());
+    }
+
+    private static RowForm formOf(Schema schema, IntSupplier next) {
         List<RowForm> columns = new ArrayList<>();
-        for (Schema.Column column : own.get(0).columns()) {
+        for (Schema.Column column : schema.columns()) {
             columns.add(new RowForm.Column(next.getAsInt(), column.type().javaClass()));
         }
-        return new RowForm.OrNull(next.getAsInt(), new RowForm.Elements(Row.class, columns, own.get(0)));
+        return new RowForm.Elements(Row.class, columns, schema);
     }
 }

@@ -75,8 +75,10 @@ final class PushWindowLimit extends OptionalRule {
         WindowSpec spec = ((ReduceOperator.Window) window.operator())
                 .readBy(List.of(select.operator(), filter.operator()))
                 .spec();
-        Optional<PartialGroupLimit> limit =
-                mayLimit(exchange) ? PartialGroupLimit.of(exchange.key(), spec) : Optional.empty();
+        Optional<PartialGroupLimit> limit = mayLimit(exchange)
+                ? PartialGroupLimit.of(
+                        exchange.key(), spec, SchemaLineage.of(exchange.input()).map(KnownSchemas::formOf))
+                : Optional.empty();
         if (limit.isEmpty()) {
             return filter;
         }

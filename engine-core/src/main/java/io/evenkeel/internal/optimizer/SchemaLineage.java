@@ -207,6 +207,8 @@ public final class SchemaLineage {
             return join.type().emitsPairs() ? joined(first, sides.get(sides.size() - 1)) : first;
         } else if (operator instanceof ReduceOperator.Group) {
             return KnownSchemas.ofGroup(KnownSchemas.anyOf(sides).value().own());
+        } else if (operator instanceof ReduceOperator.Window && scope == Scope.DERIVED) {
+            return pair(first.key(), pair(first.value(), KnownSchemas.NOTHING));
         } else if (operator instanceof ReduceOperator.Cogroup) {
             return pair(KnownSchemas.anyOf(sides).key(), KnownSchemas.NOTHING);
         }

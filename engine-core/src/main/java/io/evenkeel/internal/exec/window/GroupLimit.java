@@ -3,7 +3,6 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.KeyOrder;
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -14,11 +13,16 @@ import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Value;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,10 +96,9 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
         };
     }
 
-    /** Returns whether nothing can observe that {@code select} is not called for a plain record of a class. */
-    boolean maySkip(Class<?> records) {
-        return LambdaAnalyzer.analyze(select, output(RowForm.Struct.of(RecordShape.of(records)), calls))
-                .isRemovable();
+    /** Returns whether nothing can observe that {@code select} is not called for a row of a form. */
+    boolean maySkip(RowForm rows) {
+        return LambdaAnalyzer.analyze(select, output(rows, calls)).isRemovable();
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // it takes such pairs, and does not read their keys
@@ -128,6 +131,9 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
         if (result instanceof Value.Input input) {
             return output.find(input) instanceof RowForm.Column column ? column : null;
         }
+        if (result instanceof Value.ChangedRow row) {
+            return addedRanks(row, output);
+        }
         if (!(result instanceof Value.Struct struct)) {
             return null;
         }
@@ -139,6 +145,26 @@ public record GroupLimit(int ranks, boolean isDense, SerializableFunction<?, ?> 
             }
         }
         return new Shape(struct.type(), parts);
+    }
+
+    /**
+     * Returns the shape of a {@code Row} with only the columns of ranks that its last changes have added. Nothing is proven about a
+     * filter that reads another column.
+     */
+    private static InputShape addedRanks(Value.ChangedRow last, InputShape output) {
+        Schema schema = Schema.of();
+        List<RowForm> ranks = new ArrayList<>();
+        Set<String> later = new HashSet<>();
+        for (Value row = last; row instanceof Value.ChangedRow change && change.former() == null; row = change.row()) {
+            if (later.add(change.column())
+                    && new Value.Captured(ColumnType.LONG).equals(change.columnType())
+                    && change.copied() instanceof Value.Input input
+                    && output.find(input) instanceof RowForm.Column rank) {
+                schema = schema.with(change.column(), ColumnType.LONG);
+                ranks.add(rank);
+            }
+        }
+        return new RowForm.Elements(Row.class, ranks, schema);
     }
 
     /** Returns the last rank from {@code low} to {@code high} that is not proven to be rejected, or 0. */

@@ -3,9 +3,9 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.project.StatefulFilter;
-import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -13,6 +13,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.sort.KeyPrefixes;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,11 @@ import org.jspecify.annotations.Nullable;
 public record PartialGroupLimit(SerializableFunction<Object, Object> keys, KeyOrder order, int ranks, boolean isDense)
         implements Operator<Object, Object> {
 
-    /** These first rows all pass. The others are tested only if half of them could have been dropped. */
+    /** These first rows all pass. */
     private static final int TRIAL_ROWS = 1 << 15;
+
+    /** Later rows are tested only if half of these last rows of the trial could have been dropped. Bounds tighten as rows come. */
+    private static final int JUDGED_ROWS = TRIAL_ROWS / 4;
 
     /** Rows of further keys pass. A hot key is likely to be among the first. */
     private static final int MAX_KEYS = 1 << 12;
@@ -60,15 +65,20 @@ public record PartialGroupLimit(SerializableFunction<Object, Object> keys, KeyOr
         }
     }
 
-    /** Returns the operator for a window with a limit, if its rows are records for which {@code select} cannot fail. */
-    public static Optional<PartialGroupLimit> of(SerializableFunction<Object, Object> key, WindowSpec spec) {
+    /**
+     * Returns the operator for a window with a limit, if its rows are records or {@link Row}s for which {@code select} cannot fail.
+     *
+     * @param proven the form of all rows that are not null, if the plan proves one
+     */
+    public static Optional<PartialGroupLimit> of(
+            SerializableFunction<Object, Object> key, WindowSpec spec, Optional<RowForm> proven) {
         GroupLimit limit = spec.limit();
         // Without a branch, every row for which a function returns has passed its cast.
-        Optional<Class<?>> records = Stream.of(key, spec.order().key())
+        Optional<RowForm> records = proven.or(() -> Stream.of(key, spec.order().key())
                 .map(function -> LambdaAnalyzer.analyze(function, null))
                 .filter(analysis -> !analysis.branches() && RecordShape.isPlain(analysis.rowType()))
                 .findFirst()
-                .map(Analysis::rowType);
+                .map(analysis -> RowForm.Struct.of(RecordShape.of(analysis.rowType()))));
         Keys keys = new Keys(key, spec.order().key());
 
         return limit != null
@@ -130,6 +140,11 @@ public record PartialGroupLimit(SerializableFunction<Object, Object> keys, KeyOr
             return FIELD_BYTES;
         } else if (key instanceof String text) {
             return FIELD_BYTES + (long) Character.BYTES * text.length();
+        } else if (key instanceof Row row) {
+            return FIELD_BYTES
+                    + IntStream.range(0, row.schema().size())
+                            .mapToLong(column -> bytesOf(row.get(column)))
+                            .sum();
         } else if (!RecordShape.isPlain(key.getClass())) {
             return Integer.MAX_VALUE;
         }
@@ -151,7 +166,7 @@ public record PartialGroupLimit(SerializableFunction<Object, Object> keys, KeyOr
 
         @Override
         public boolean hasGivenUp() {
-            return tried == TRIAL_ROWS && droppable < TRIAL_ROWS / 2;
+            return tried == TRIAL_ROWS && droppable < JUDGED_ROWS / 2;
         }
 
         @Override
@@ -174,7 +189,7 @@ public record PartialGroupLimit(SerializableFunction<Object, Object> keys, KeyOr
                 return !isExcluded;
             }
             tried++;
-            droppable += isExcluded ? 1 : 0;
+            droppable += isExcluded && tried > TRIAL_ROWS - JUDGED_ROWS ? 1 : 0;
             return true;
         }
 
