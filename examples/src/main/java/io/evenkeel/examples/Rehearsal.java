@@ -1,5 +1,11 @@
 package io.evenkeel.examples;
 
+import static io.evenkeel.aggregate.FieldAggregators.count;
+import static io.evenkeel.aggregate.FieldAggregators.key;
+import static io.evenkeel.aggregate.FieldAggregators.sumDecimal;
+import static io.evenkeel.dataset.WindowFunctions.rowNumber;
+import static io.evenkeel.sort.Ordering.descending;
+
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -9,9 +15,11 @@ import io.evenkeel.internal.storage.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +35,10 @@ public final class Rehearsal {
     private Rehearsal() {}
 
     record Sale(int id, String shop, LocalDate day, double amount) {}
+
+    record Payment(long id, String shop, LocalDateTime time, BigDecimal amount) {}
+
+    record Total(long id, LocalDate day, long count, BigDecimal amount) {}
 
     /** Accepts the program's main class, followed by its arguments. */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
@@ -59,7 +71,7 @@ public final class Rehearsal {
                 .join(amounts)
                 .values()
                 .keyBy(both -> both.left().shop())
-                .aggregate(Aggregators.both(Aggregators.count(), Aggregators.average(Pair::right)))
+                .aggregate(Aggregators.both(count(), Aggregators.average(Pair::right)))
                 .collect();
         sales.keyBy(Sale::id)
                 .withSkew(Skew.broadcast())
@@ -77,6 +89,29 @@ public final class Rehearsal {
             String files = directory.resolve("parquet").toString();
             ParquetFiles.write(sales, files).saveRecords(Sale.class);
             ParquetFiles.read(session, files).records(Sale.class).top(1, Sale::amount);
+            report(session, sales, directory);
         }
+    }
+
+    /** Runs a report from Parquet to Parquet, with decimals, timestamps, a join and a window. */
+    private static void report(EngineSession session, Dataset<Sale> sales, Path directory) {
+        String files = directory.resolve("payments").toString();
+        ParquetFiles.write(
+                        sales.map(sale -> new Payment(
+                                sale.id(), sale.shop(), sale.day().atStartOfDay(), BigDecimal.valueOf(sale.id(), 2))),
+                        files)
+                .saveRecords(Payment.class);
+        Dataset<Payment> payments = ParquetFiles.read(session, files).records(Payment.class);
+        Dataset<Total> totals = payments.filter(payment -> payment.shop().contains("shop"))
+                .join(payments.map(Payment::id), Payment::id, id -> id, (payment, id) -> payment)
+                .aggregateBy(
+                        key(Payment::id),
+                        key(payment -> payment.time().toLocalDate()),
+                        count(),
+                        sumDecimal(payment -> payment.amount().multiply(BigDecimal.valueOf(payment.id()))),
+                        Total::new)
+                .window(Total::day, descending(Total::amount))
+                .select(rowNumber(), (total, rank) -> new Total(total.id(), total.day(), rank, total.amount()));
+        ParquetFiles.write(totals, directory.resolve("totals").toString()).saveRecords(Total.class);
     }
 }
