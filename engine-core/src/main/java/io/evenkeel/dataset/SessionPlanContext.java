@@ -7,6 +7,7 @@ import io.evenkeel.internal.dataset.SkewStrategies;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.join.BroadcastJoinOperator;
 import io.evenkeel.internal.exec.join.ConditionalBroadcastOperator;
+import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the optimizer access to a session and its join strategies. Thread-safe. */
@@ -105,9 +107,14 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
-    public long measureFirstPartition(PlanNode plan, SerializableFunction<Object, Object> part, CallSite site) {
+    public long measure(PlanNode plan, int partitions, SerializableFunction<Object, Object> part, CallSite site) {
         AtomicLong bytes = new AtomicLong();
-        run(plan, Actions.measure(part), List.of(new PartitionIndex(0)), site, (partition, size) -> bytes.set(size));
+        run(
+                plan,
+                Actions.measure(part),
+                IntStream.range(0, partitions).mapToObj(PartitionIndex::new).toList(),
+                site,
+                (partition, size) -> bytes.addAndGet(size));
         return bytes.get();
     }
 
@@ -166,13 +173,15 @@ final class SessionPlanContext implements PlanContext {
     }
 
     @Override
-    public Optional<PlanNode> filterByKeys(CallSite site, PlanNode pairs, long bytes, PlanNode keyHashes) {
+    public Optional<PlanNode> filterByKeys(
+            CallSite site, JoinType type, PlanNode pairs, long bytes, PlanNode keyHashes) {
         return Optional.ofNullable(strategies)
                 .flatMap(found -> found.withKeys(
                         new SessionSkewContext(session, site),
+                        type,
                         keyed(pairs),
                         bytes,
-                        new Dataset<long[]>(session, keyHashes)))
+                        new Dataset<KeyHashBatch>(session, keyHashes)))
                 .map(filtered -> filtered.node);
     }
 

@@ -5,6 +5,7 @@ import io.evenkeel.dataset.KeptRows;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
+import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.plan.JoinType;
 import java.util.Optional;
 
@@ -42,7 +43,7 @@ public interface SkewStrategies {
      * @return empty if filtering would not pay off
      */
     default <K, V> Optional<KeyedDataset<K, V>> withKeys(
-            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
+            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
         return Optional.empty();
     }
 

@@ -1,8 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
-import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.Estimates.Estimate;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
@@ -63,7 +61,7 @@ final class AddRuntimeFilter extends OptionalRule {
 
     private PlanNode addFilter(ReduceNode join, List<PlanNode> exchanges, Request request) {
         JoinType type = JoinDecisions.shuffleJoinType(join).orElseThrow();
-        int smaller = filteredBytes(join, 0) <= filteredBytes(join, 1) ? 0 : 1;
+        int smaller = estimate(join, 0).filteredBytes() <= estimate(join, 1).filteredBytes() ? 0 : 1;
         int source = canSupplyKeys(join, type, smaller) ? smaller : 1 - smaller;
         Optional<PlanNode> rewritten = canSupplyKeys(join, type, source)
                 ? addFilter(join, type, source, exchanges, request)
@@ -75,36 +73,21 @@ final class AddRuntimeFilter extends OptionalRule {
         return estimates.of(join.inputs().get(side));
     }
 
-    private double filteredBytes(ReduceNode join, int side) {
-        Estimate estimate = estimate(join, side);
-        return estimate.fileBytes().orElse(0) * estimate.keyFraction();
-    }
-
     /** A semi join is a filter itself, so few keys are a sign that it drops many rows. */
     private boolean isMuchSmaller(ReduceNode join, int side) {
         return estimate(join, side).fileBytes().isPresent()
-                && 2 * filteredBytes(join, side) < filteredBytes(join, 1 - side);
+                && 2 * estimate(join, side).filteredBytes()
+                        <= estimate(join, 1 - side).filteredBytes();
     }
 
     /** The keys must be the same when they are recomputed, and the join must drop unmatched rows of the other side. */
     private boolean canSupplyKeys(ReduceNode join, JoinType type, int side) {
         boolean keepsOtherSide = side == 0 ? type.keepsRight() : type.keepsLeft();
         return !keepsOtherSide
-                && !isSelfJoin(join)
                 && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
-                && (estimate(join, side).keyFraction() < 1
+                && (estimate(join, side).isMoreFilteredThan(estimate(join, 1 - side))
                         || (type == JoinType.SEMI && side == 1 && isMuchSmaller(join, side)))
                 && estimate(join, 1 - side).fileBytes().isPresent();
-    }
-
-    /** Returns whether both sides take their keys from the same fields of one dataset, so that a filter would hardly drop a row. */
-    private static boolean isSelfJoin(ReduceNode join) {
-        ExchangeNode left = join.exchanges().get(0);
-        ExchangeNode right = join.exchanges().get(1);
-        return left.input().equals(right.input())
-                && FunctionReads.of(left.key())
-                        .read(PartsRead.ALL)
-                        .equals(FunctionReads.of(right.key()).read(PartsRead.ALL));
     }
 
     private Optional<PlanNode> addFilter(
@@ -117,7 +100,7 @@ final class AddRuntimeFilter extends OptionalRule {
                 List.of(exchanges.get(source)),
                 new ReduceOperator.KeyHashes(type, source, allowsSubpartitions));
         long bytes = estimate(join, 1 - source).fileBytes().orElseThrow();
-        return context.filterByKeys(join.callSite(), copies.pairsOf(target), bytes, hashes)
+        return context.filterByKeys(join.callSite(), type, copies.pairsOf(target), bytes, hashes)
                 .map(pairs -> {
                     List<PlanNode> both = new ArrayList<>(exchanges);
                     both.set(

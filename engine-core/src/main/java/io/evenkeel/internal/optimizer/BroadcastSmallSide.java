@@ -32,6 +32,15 @@ final class BroadcastSmallSide extends OptionalRule {
 
     private static final List<Integer> EITHER_SIDE = List.of(0, 1);
 
+    /**
+     * A build side that is no scan must be this many times smaller. Its size is less certain, and in a loop it would be fetched in
+     * every round, while a shuffle join reuses the shuffle of the other side.
+     */
+    private static final int MIN_RATIO_FOR_RESULTS = 8;
+
+    /** From this size on, building the hash table takes longer than sampling the filters of the probe side. */
+    private static final long LARGE_BUILD_BYTES = 16 << 20;
+
     private final PlanContext context;
     private final Estimates estimates;
     private final JoinDecisions joins;
@@ -208,13 +217,30 @@ final class BroadcastSmallSide extends OptionalRule {
                     if (samples) {
                         sample(join, exchanges, side, bytes);
                     }
-                    if (favors(join, side, bytes[side], bytes[1 - side])) {
+                    if (pays(join, exchanges, side, bytes)) {
                         return broadcast(join, exchanges, side, bytes, limits, request);
                     }
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private boolean pays(ReduceNode join, List<PlanNode> exchanges, int side, long[] bytes) {
+        long build = bytes[side];
+        long probe = bytes[1 - side];
+        if (!favors(join, side, build, probe)) {
+            return false;
+        } else if (build <= probe / MIN_RATIO_FOR_RESULTS) {
+            return true;
+        }
+        return shufflesScan(exchanges.get(side))
+                && (build < LARGE_BUILD_BYTES || favors(join, side, build, filtered(join, 1 - side, probe)));
+    }
+
+    /** Returns the part of a side's bytes that a sample of its filters leaves. */
+    private long filtered(ReduceNode join, int side, long bytes) {
+        return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
     }
 
     /**
@@ -228,20 +254,21 @@ final class BroadcastSmallSide extends OptionalRule {
                 .toArray();
     }
 
-    /** Replaces the size of a build side by a measured one, and that of the probe side if it is a cached result. */
+    /** Measures the probe side if it is a cached result, and then the build side unless the probe side is too small. */
     private void sample(ReduceNode join, List<PlanNode> exchanges, int side, long[] bytes) {
         ExchangeNode build = (ExchangeNode) exchanges.get(side);
         ExchangeNode probe = (ExchangeNode) exchanges.get(1 - side);
         if (hasKnownSize(probe) && ResultSizes.isAggregate(build.input()) && isPure(join)) {
             boolean hasValues = !(join.operator() instanceof ReduceOperator.Join plain)
                     || plain.type().emitsPairs();
-            bytes[side] = results.fileBytes(build, hasValues, join.callSite());
-            if (!shufflesScan(probe) && favors(join, side, bytes[side], Long.MAX_VALUE)) {
+            if (!shufflesScan(probe)) {
                 bytes[1 - side] = results.fileBytes(probe, true, join.callSite());
             }
+            if (favors(join, side, 0, bytes[1 - side])) {
+                bytes[side] = results.fileBytes(build, hasValues, join.callSite());
+            }
         } else {
-            bytes[side] = (long)
-                    (bytes[side] * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
+            bytes[side] = filtered(join, side, bytes[side]);
         }
     }
 

@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
@@ -54,8 +55,8 @@ public interface PlanContext {
     /** Runs a job that returns the number of rows in each partition. */
     long[] countRows(PlanNode plan, CallSite site);
 
-    /** Runs a job that estimates the size as objects of a part of each row in the first partition. */
-    long measureFirstPartition(PlanNode plan, SerializableFunction<Object, Object> part, CallSite site);
+    /** Runs a job that estimates the size as objects of a part of each row in the first partitions. */
+    long measure(PlanNode plan, int partitions, SerializableFunction<Object, Object> part, CallSite site);
 
     /** Returns whether a join of inputs with these file sizes should broadcast the smaller one. */
     boolean favorsBroadcast(PlanNode join, long leftBytes, long rightBytes);
@@ -85,5 +86,5 @@ public interface PlanContext {
      *
      * @param bytes the size of the files that the pairs come from
      */
-    Optional<PlanNode> filterByKeys(CallSite site, PlanNode pairs, long bytes, PlanNode keyHashes);
+    Optional<PlanNode> filterByKeys(CallSite site, JoinType type, PlanNode pairs, long bytes, PlanNode keyHashes);
 }

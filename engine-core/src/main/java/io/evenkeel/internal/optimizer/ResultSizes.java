@@ -15,7 +15,7 @@ import java.util.WeakHashMap;
 
 /**
  * Measures an aggregation or a cached result, whose size does not follow from that of its files. A job runs its shuffle, which later jobs
- * reuse, and computes one partition. Thread-safe: a synchronized map.
+ * reuse, and computes one partition, or of a cache one for each slot. Thread-safe: a synchronized map.
  */
 final class ResultSizes {
     /** Rows are assumed to take this many times as much as objects as in a file. */
@@ -58,7 +58,10 @@ final class ResultSizes {
         if (bytes == null) {
             CallSite estimating = new CallSite("estimate size for " + site.operation(), site.place());
             SerializableFunction<Object, Object> part = hasValues ? row -> row : exchange.key();
-            bytes = context.measureFirstPartition(rows, part, estimating)
+            // A cache keeps what is computed, so no slot needs to be idle.
+            int partitions = isCached(rows) ? Math.min(rows.partitions(), context.waveSize()) : 1;
+            bytes = context.measure(rows, partitions, part, estimating)
+                    / partitions
                     * rows.partitions()
                     / OBJECT_BYTES_PER_FILE_BYTE;
             known.put(measured, bytes);

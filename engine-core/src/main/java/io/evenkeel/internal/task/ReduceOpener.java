@@ -66,7 +66,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> keyHashes(ReduceOperator.KeyHashes operator) {
-        return new HashesOfKeys(inputs.batchesAsWritten(0));
+        return new HashesOfKeys(inputs);
     }
 
     @Override

@@ -461,6 +461,17 @@ public final class Batch {
         return bytes;
     }
 
+    /** Returns whether each dictionary has immutable values, and at most one entry for this many rows. */
+    public boolean hasOnlyRepeatedValues(int rowsPerEntry) {
+        for (Leaf leaf : leaves) {
+            int entries = leaf.column().dictionary().size() - 1;
+            if (entries > 0 && (!leaf.part().isImmutable() || entries > size / rowsPerEntry)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns whether a column has values in a flat dictionary. */
     public boolean hasFlatDictionary() {
         for (Leaf leaf : leaves) {

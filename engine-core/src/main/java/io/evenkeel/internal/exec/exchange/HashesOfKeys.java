@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.exchange;
 
+import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
@@ -8,15 +9,18 @@ import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** The structural hashes of a shuffle's keys, as one {@code long[]} per batch. Confined to the task's thread. */
+/** The structural hashes of a shuffle's keys, as one {@link KeyHashBatch} per batch. Confined to the task's thread. */
 public final class HashesOfKeys implements Records<Object> {
 
+    private final ReduceInputs inputs;
     private final BatchSource input;
     private final BatchHasher hasher = new BatchHasher();
+    private long estimatedTotal;
 
-    /** Takes over the input. */
-    public HashesOfKeys(BatchSource input) {
-        this.input = input;
+    /** Opens the only input. */
+    public HashesOfKeys(ReduceInputs inputs) {
+        this.inputs = inputs;
+        this.input = inputs.batchesAsWritten(0);
     }
 
     @Override
@@ -38,8 +42,9 @@ public final class HashesOfKeys implements Records<Object> {
         return true;
     }
 
-    private long[] hashes(Batch pairs) {
-        return Arrays.copyOf(hasher.of(pairs.keys()), pairs.size());
+    private KeyHashBatch hashes(Batch pairs) {
+        estimatedTotal = estimatedTotal == 0 ? inputs.estimatedShuffleRows(0) : estimatedTotal;
+        return new KeyHashBatch(Arrays.copyOf(hasher.of(pairs.keys()), pairs.size()), estimatedTotal);
     }
 
     @Override

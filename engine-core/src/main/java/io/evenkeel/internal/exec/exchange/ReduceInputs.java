@@ -46,12 +46,14 @@ public final class ReduceInputs {
     /**
      * An input.
      *
+     * @param shuffleBytes the size of the whole shuffle that it is a share of; 0 if it is none
      * @param hot null unless it is read ahead
      */
     private record Input(
             Supplier<BatchSource> batches,
             Set<RecordLayout> layouts,
             LongSupplier bytes,
+            LongSupplier shuffleBytes,
             @Nullable Hot hot,
             @Nullable Subpartitions subpartitions) {}
 
@@ -159,7 +161,13 @@ public final class ReduceInputs {
                                 stored.get(0).sizes().reducers()),
                         keys -> input(stored, shuffle, new ShufflePartitionSpec(keys.first(), keys.end(), 0, 1), null))
                 : null;
-        return new Input(() -> decoder.apply(chunks.get()), layouts, () -> bytes(statuses, share), hot, subpartitions);
+        return new Input(
+                () -> decoder.apply(chunks.get()),
+                layouts,
+                () -> bytes(statuses, share),
+                () -> bytes(statuses),
+                hot,
+                subpartitions);
     }
 
     /**
@@ -221,6 +229,12 @@ public final class ReduceInputs {
         return (long) (bytes * (share.end() - share.first()));
     }
 
+    private static long bytes(List<MapStatus> statuses) {
+        return statuses.stream()
+                .mapToLong(status -> status.sizes().bytes(0, status.sizes().reducers()))
+                .sum();
+    }
+
     private static long bytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
         long bytes = 0;
         for (MapStatus status : statuses) {
@@ -266,6 +280,7 @@ public final class ReduceInputs {
                 () -> buffer.read(keys.first(), keys.end()),
                 buffer.layouts(),
                 () -> buffer.bytes(keys.first(), keys.end()),
+                () -> 0,
                 null,
                 new Subpartitions(keys, part -> input(buffer, part)));
     }
@@ -294,6 +309,7 @@ public final class ReduceInputs {
             view.inputs.add(new Input(
                     () -> filter.apply(batches(input)),
                     inputs.get(input).layouts(),
+                    () -> 0,
                     () -> 0,
                     hot == null ? null : hot.then(pairType(input), filter),
                     null));
@@ -363,8 +379,17 @@ public final class ReduceInputs {
      * Returns the number of rows of an input if they are as long as those that the task has fetched; 0 if it has none.
      */
     public long estimatedRows(int input) {
+        return rowsIn(bytes(input));
+    }
+
+    /** Works like {@link #estimatedRows} for the whole shuffle that an input is a share of. */
+    long estimatedShuffleRows(int input) {
+        return rowsIn(inputs.get(input).shuffleBytes().getAsLong());
+    }
+
+    private long rowsIn(long bytes) {
         TaskMetrics fetched = context.counters().snapshot(0);
-        return (long) ((double) bytes(input)
+        return (long) ((double) bytes
                 * (double) fetched.shuffleRecordsRead()
                 / (double) Math.max(1, fetched.shuffleBytesRead()));
     }

@@ -34,6 +34,9 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
     @SuppressWarnings("ArrayRecordComponent") // never modified
     public record Block(String keyCodec, String valueCodec, byte[] bytes) {}
 
+    /** A batch that a {@link Writer} has taken, and its serialised size. */
+    record Added(Batch pairs, int bytes) {}
+
     /** Serialises the rows of one partition. Confined to the task's thread. */
     static final class Writer {
         private final JoinType type;
@@ -60,11 +63,12 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         /**
          * Copies the selected rows of a batch if they fit the row type that earlier rows have established.
          *
-         * @return their serialised size, or -1 if nothing was added
+         * @return null if nothing was added
          */
-        int tryAdd(ColumnRows rows, PairProjection columns, int[] positions, int count) {
+        @Nullable
+        Added tryAdd(ColumnRows rows, PairProjection columns, int[] positions, int count) {
             if (!builder.hasRowType()) {
-                return -1;
+                return null;
             }
             Batch pairs = new Batch(builder.rowType());
             pairs.blank();
@@ -74,10 +78,10 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
                     && (!type.emitsPairs() || columns.value().project(rows, positions, count, pairs.values()))
                     && count <= pairs.rowsAtATime();
             if (!fits) {
-                return -1;
+                return null;
             }
             flush();
-            return serialize(pairs);
+            return new Added(pairs, serialize(pairs));
         }
 
         /** Returns the blocks of all rows. */

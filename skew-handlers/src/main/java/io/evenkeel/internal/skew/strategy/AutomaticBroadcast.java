@@ -15,20 +15,20 @@ import java.util.Optional;
 record AutomaticBroadcast(Configuration configuration, int slots, long heapBytes) {
 
     /** Sides that differ by less are shuffled as fast. */
-    private static final int MIN_RATIO = 8;
+    private static final int MIN_RATIO = 3;
 
     /**
      * Heap-based limits replace the defaults if each slot would shuffle this multiple of the build side's file size.
      */
-    private static final int MIN_RATIO_PER_SLOT = 4;
+    private static final double MIN_RATIO_PER_SLOT = 1.5;
 
     /** The driver holds a side several times over: as results, as a hash table, and serialized. */
     private static final int HEAP_PER_OBJECT_BYTE = 16;
 
     private static final long MAX_OBJECT_BYTES = 1L << 30;
 
-    /** How much larger rows are assumed to be as objects than in compressed files. */
-    private static final int OBJECT_BYTES_PER_FILE_BYTE = 8;
+    /** How much larger rows are assumed to be in a hash table than in compressed files. */
+    private static final int OBJECT_BYTES_PER_FILE_BYTE = 6;
 
     static AutomaticBroadcast of(Configuration configuration, int slots) {
         return new AutomaticBroadcast(configuration, slots, Runtime.getRuntime().maxMemory());

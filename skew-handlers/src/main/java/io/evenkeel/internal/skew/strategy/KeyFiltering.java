@@ -2,10 +2,14 @@ package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.join.BloomFilter;
 import io.evenkeel.internal.exec.join.RuntimeFilterOperator;
+import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.plan.JoinType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +23,9 @@ final class KeyFiltering {
     /** With fewer file bytes per key of the other side, most rows would pass. A few thousand keys cost nothing. */
     private static final int BYTES_OF_KEY = 32;
 
+    /** A semi join exists to drop rows, however many keys its right side has. */
+    private static final int BYTES_OF_SEMI_JOIN_KEY = 8;
+
     private static final int FEW_KEYS = 1 << 16;
 
     /** The bytes of driver heap required per collected hash. */
@@ -28,16 +35,24 @@ final class KeyFiltering {
 
     /** As {@link SkewStrategies#withKeys}. */
     static <K, V> Optional<KeyedDataset<K, V>> filter(
-            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
+            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
         StrategySettings settings = StrategySettings.from(rewriting.configuration());
         long most = Math.min(
                 Math.min(settings.filteredKeys(), Runtime.getRuntime().maxMemory() / HEAP_OF_KEY),
-                Math.max(FEW_KEYS, bytes / BYTES_OF_KEY));
+                Math.max(FEW_KEYS, bytes / (type == JoinType.SEMI ? BYTES_OF_SEMI_JOIN_KEY : BYTES_OF_KEY)));
         if (most == 0 || bytes < settings.filteredFiles().bytes()) {
             return Optional.empty();
         }
         Gathered all = new Gathered(most);
-        rewriting.runAsPlanned(hashes, gathering(most), "build Bloom filter", (partition, some) -> all.addAll(some));
+        try {
+            rewriting.runAsPlanned(
+                    hashes, gathering(most), "build Bloom filter", (partition, some) -> all.addAll(some));
+        } catch (EngineException e) {
+            if (e.code() != ErrorCode.RESULT_TOO_LARGE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
         return all.areTooMany()
                 ? Optional.empty()
                 : rewriting
@@ -73,10 +88,14 @@ final class KeyFiltering {
         }
     }
 
-    private static PartitionAction<long[], Seen> gathering(long most) {
+    /** A task stops at its first batch if the size of the shuffle shows that there are clearly too many keys. */
+    private static PartitionAction<KeyHashBatch, Seen> gathering(long most) {
         return PartitionAction.ofAnyPartitions((rows, context) -> {
             Gathered own = new Gathered(most);
-            rows.forEachRemaining(some -> own.addAll(new Seen(some.length, List.of(some))));
+            rows.forEachRemaining(some -> own.addAll(
+                    some.estimatedTotal() > most + most / 4
+                            ? new Seen(some.estimatedTotal(), List.of())
+                            : new Seen(some.hashes().length, List.of(some.hashes()))));
             return new Seen(own.keys, own.hashes);
         });
     }

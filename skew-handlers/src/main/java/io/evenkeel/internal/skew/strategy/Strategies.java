@@ -10,6 +10,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.dataset.SkewStrategies;
+import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.JoinType;
 import java.util.Comparator;
@@ -39,8 +40,8 @@ public final class Strategies implements SkewStrategies {
 
     @Override
     public <K, V> Optional<KeyedDataset<K, V>> withKeys(
-            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
-        return KeyFiltering.filter(rewriting, rows, bytes, hashes);
+            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
+        return KeyFiltering.filter(rewriting, type, rows, bytes, hashes);
     }
 
     /** Returns the steps that always apply, and then the alternatives, of which the first possible one ends the chain. */

@@ -17,7 +17,7 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "Maximum memory size, as uncompressed objects, of a side that a broadcast hint"
+            "Maximum memory size, as objects or columns, of a side that a broadcast hint"
                     + " or the optimizer broadcasts. A larger side is shuffled.");
 
     public static final Setting<ByteSize> SMALL_FILES = Setting.size(
@@ -44,7 +44,7 @@ public record StrategySettings(ByteSize broadcastThreshold, int filteredKeys, By
 
     public static final Setting<Integer> FILTERED_KEYS = Setting.integer(
             "evenkeel.join.keyFilter.maxKeys",
-            2_000_000,
+            8_000_000,
             0,
             1 << 26,
             "Maximum number of rows of a filtered join side from which a runtime Bloom filter is"

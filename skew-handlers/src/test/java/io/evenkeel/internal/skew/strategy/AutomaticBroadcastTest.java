@@ -20,18 +20,18 @@ final class AutomaticBroadcastTest {
     void aSmallSideIsBroadcastOnAnyNumberOfSlots() {
         assertThat(limit(10, 80, 1_000, 4_096)).contains(ByteSize.ofMib(64));
         assertThat(limit(10, 80, 1_000, 512)).contains(ByteSize.ofMib(32));
-        assertThat(limit(10, 79, 1, 4_096)).isEmpty();
+        assertThat(limit(11, 32, 1, 4_096)).isEmpty();
         assertThat(limit(1, 31, 1, 4_096)).isEmpty();
     }
 
     @Test
     void limitsFollowTheHeapIfEachSlotWouldShuffleMuchMore() {
-        assertThat(limit(32, 256, 2, 4_096)).contains(ByteSize.ofMib(256));
-        assertThat(limit(33, 10_000, 2, 4_096)).isEmpty();
-        assertThat(limit(32, 256, 3, 4_096)).isEmpty();
+        assertThat(limit(42, 126, 2, 4_096)).contains(ByteSize.ofMib(256));
+        assertThat(limit(43, 10_000, 2, 4_096)).isEmpty();
+        assertThat(limit(42, 126, 3, 4_096)).isEmpty();
         assertThat(limit(11, 10_000, 2, 1_024)).isEmpty();
-        assertThat(limit(128, 100_000, 64, 65_536)).contains(ByteSize.ofMib(1_024));
-        assertThat(limit(129, 100_000, 64, 65_536)).isEmpty();
+        assertThat(limit(170, 100_000, 64, 65_536)).contains(ByteSize.ofMib(1_024));
+        assertThat(limit(171, 100_000, 64, 65_536)).isEmpty();
     }
 
     @Test

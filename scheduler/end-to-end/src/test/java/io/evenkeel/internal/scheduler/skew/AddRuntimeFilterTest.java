@@ -11,7 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,7 +85,7 @@ class AddRuntimeFilterTest {
     }
 
     @Test
-    void notInASelfJoinByTheSameField() throws IOException {
+    void onlyAFilterThatTheOtherSideHasNotPassedCounts() throws IOException {
         try (TestCluster cluster = TestCluster.of(
                 2,
                 2,
@@ -89,17 +94,104 @@ class AddRuntimeFilterTest {
                 "0b",
                 "evenkeel.optimizer.excludedRules",
                 "BroadcastSmallSide")) {
-            Dataset<Sale> some = cluster.session()
-                    .csv(write("sales.csv", SALES).toString())
-                    .records(Sale.class)
-                    .filter(sale -> sale.shop() % 100 == 0);
+            Dataset<Sale> all =
+                    cluster.session().csv(write("sales.csv", SALES).toString()).records(Sale.class);
+            Dataset<Sale> some = all.filter(sale -> sale.shop() % 100 == 0).cache();
+            Dataset<Sale> others = all.filter(sale -> sale.shop() % 100 == 1);
 
-            assertThat(some.join(some, Sale::shop, Sale::shop, (first, second) -> first)
-                            .explain())
-                    .doesNotContain("runtime filter");
-            assertThat(some.join(some, sale -> (long) sale.shop(), Sale::cents, (first, second) -> first)
-                            .explain())
-                    .contains("runtime filter");
+            assertThat(isFiltered(some, some)).isFalse();
+            assertThat(isFiltered(some, some.distinct())).isFalse();
+            assertThat(isFiltered(some, some.union(some))).isFalse();
+            assertThat(isFiltered(all, some.union(all))).isFalse();
+            assertThat(isFiltered(some, some.filter(sale -> sale.cents() < 500)))
+                    .isTrue();
+            assertThat(isFiltered(some, others)).isTrue();
+            assertThat(isFiltered(all, some.union(others))).isTrue();
+            assertThat(isFiltered(all.union(some), some)).isTrue();
+        }
+    }
+
+    private static boolean isFiltered(Dataset<Sale> left, Dataset<Sale> right) {
+        return left.join(right, Sale::shop, Sale::shop, (first, second) -> first)
+                .explain()
+                .contains("runtime filter");
+    }
+
+    record Edge(long from, long to) {}
+
+    @Test
+    void pathsThatCloseNoTriangleAreNotShuffled() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Edge> graph = Stream.generate(() -> new Edge(random.nextInt(1_000), random.nextInt(1_000)))
+                .limit(20_000)
+                .distinct()
+                .toList();
+        Set<Edge> kept = graph.stream().filter(edge -> edge.from() < edge.to()).collect(Collectors.toSet());
+        long triangles = kept.stream()
+                .mapToLong(first -> LongStream.range(first.to(), 1_000)
+                        .filter(last -> kept.contains(new Edge(first.to(), last))
+                                && kept.contains(new Edge(first.from(), last)))
+                        .count())
+                .sum();
+        try (TestCluster cluster = TestCluster.of(2, 2, directory, "evenkeel.join.keyFilter.minOtherFiles", "0b")) {
+            Dataset<Edge> edges = cluster.session()
+                    .of(graph)
+                    .filter(edge -> edge.from() < edge.to())
+                    .cache();
+            Dataset<Edge> paths =
+                    edges.join(edges, Edge::to, Edge::from, (one, next) -> new Edge(one.from(), next.to()));
+
+            assertThat(paths.semiJoin(edges, path -> path, edge -> edge).count())
+                    .isEqualTo(triangles);
+            assertThat(shuffledRows(cluster)).isLessThan(3L * kept.size() + 2 * triangles);
+        }
+    }
+
+    @Test
+    void keysAreNotReadIfTheSizeOfTheirShuffleShowsThatTheyAreTooMany() {
+        int rows = 400_000;
+        try (TestCluster cluster = TestCluster.of(
+                1,
+                2,
+                directory,
+                "evenkeel.join.keyFilter.minOtherFiles",
+                "0b",
+                "evenkeel.join.keyFilter.maxKeys",
+                "200000")) {
+            Dataset<Long> all =
+                    cluster.session().of(LongStream.range(0, rows).boxed().toList());
+
+            assertThat(all.join(all.filter(key -> key >= 0), key -> key, key -> key, Long::sum)
+                            .count())
+                    .isEqualTo(rows);
+            assertThat(cluster.events(EngineEvent.JobStarted.class))
+                    .anyMatch(job -> job.description().startsWith("build Bloom filter"));
+            assertThat(cluster.events(EngineEvent.TaskEnded.class)
+                            .mapToLong(task -> task.metrics().shuffleRecordsRead())
+                            .sum())
+                    .isLessThan(2 * rows + rows / 4);
+        }
+    }
+
+    @Test
+    void notWhereTheKeysExceedTheLimitForResults() {
+        try (TestCluster cluster = TestCluster.of(
+                2,
+                2,
+                directory,
+                "evenkeel.join.keyFilter.minOtherFiles",
+                "0b",
+                "evenkeel.driver.maxResultSize",
+                "8k")) {
+            Dataset<Long> all =
+                    cluster.session().of(LongStream.range(0, SALES).boxed().toList());
+
+            assertThat(all.join(all.filter(key -> key < SHOPS), key -> key, key -> key, Long::sum)
+                            .count())
+                    .isEqualTo(SHOPS);
+            assertThat(cluster.events(EngineEvent.JobStarted.class))
+                    .anyMatch(job -> job.description().startsWith("build Bloom filter"));
+            assertThat(shuffledRows(cluster)).isEqualTo(SALES + SHOPS);
         }
     }
 
