@@ -67,6 +67,10 @@ final class S3Server implements AutoCloseable {
             if (method.getName().equals("equals")) {
                 return self == arguments[0];
             }
+            if (method.getName().equals("holdMultipartParts")) {
+                // The store's own lock would be held across calls, and deadlock with the monitor below, which suffices.
+                return InvocationHandler.invokeDefault(self, method, arguments);
+            }
             receiveBodies(arguments);
             if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
                 throw S3Exceptions.fromStatusCode(403);
