@@ -174,13 +174,13 @@ final class SessionPlanContext implements PlanContext {
 
     @Override
     public Optional<PlanNode> filterByKeys(
-            CallSite site, JoinType type, PlanNode pairs, long bytes, PlanNode keyHashes) {
+            CallSite site, PlanNode pairs, long bytes, boolean isSelective, PlanNode keyHashes) {
         return Optional.ofNullable(strategies)
                 .flatMap(found -> found.withKeys(
                         new SessionSkewContext(session, site),
-                        type,
                         keyed(pairs),
                         bytes,
+                        isSelective,
                         new Dataset<KeyHashBatch>(session, keyHashes)))
                 .map(filtered -> filtered.node);
     }

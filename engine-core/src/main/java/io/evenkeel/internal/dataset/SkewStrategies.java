@@ -39,11 +39,16 @@ public interface SkewStrategies {
      * Returns one side of a join without most of the rows whose keys are absent from the other side. May run a job.
      *
      * @param bytes the size of the files that the rows come from
+     * @param isSelective whether most rows are expected to find no match, however many keys there are
      * @param hashes the key hashes of the other side
      * @return empty if filtering would not pay off
      */
     default <K, V> Optional<KeyedDataset<K, V>> withKeys(
-            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
+            SkewRewriting rewriting,
+            KeyedDataset<K, V> rows,
+            long bytes,
+            boolean isSelective,
+            Dataset<KeyHashBatch> hashes) {
         return Optional.empty();
     }
 

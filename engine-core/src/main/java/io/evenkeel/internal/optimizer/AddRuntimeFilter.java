@@ -1,6 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.optimizer.Estimates.Estimate;
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
@@ -8,6 +10,7 @@ import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Projections;
@@ -73,7 +76,31 @@ final class AddRuntimeFilter extends OptionalRule {
         return estimates.of(join.inputs().get(side));
     }
 
-    /** A semi join is a filter itself, so few keys are a sign that it drops many rows. */
+    /**
+     * Returns whether a join is likely to drop most rows of one side even if the other has no filter. A semi join exists to do so.
+     * A key that combines both inputs of an earlier join closes a cycle, as the third edge of a triangle does, and few
+     * combinations exist.
+     */
+    private static boolean isSelective(ReduceNode join, JoinType type, int side) {
+        if (type == JoinType.SEMI && side == 0) {
+            return true;
+        }
+        ExchangeNode exchange = join.exchanges().get(side);
+        PartsRead withKey = FunctionReads.of(exchange.key()).read(PartsRead.ALL);
+        PartsRead anyway = PartsRead.NOTHING;
+        PlanNode rows = exchange.input();
+        for (; rows instanceof PipeNode pipe; rows = pipe.input()) {
+            withKey = pipe.operator().partsRead(withKey);
+            anyway = pipe.operator().partsRead(anyway);
+        }
+        PartsRead ofKey = withKey.withoutInspected().value();
+        PartsRead ofOthers = anyway.withoutInspected().value();
+        return JoinDecisions.shuffleJoinType(rows).filter(JoinType::emitsPairs).isPresent()
+                && !ofKey.isAll()
+                && !ofKey.key().equals(ofOthers.key())
+                && !ofKey.value().equals(ofOthers.value());
+    }
+
     private boolean isMuchSmaller(ReduceNode join, int side) {
         return estimate(join, side).fileBytes().isPresent()
                 && 2 * estimate(join, side).filteredBytes()
@@ -86,7 +113,7 @@ final class AddRuntimeFilter extends OptionalRule {
         return !keepsOtherSide
                 && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
                 && (estimate(join, side).isMoreFilteredThan(estimate(join, 1 - side))
-                        || (type == JoinType.SEMI && side == 1 && isMuchSmaller(join, side)))
+                        || (isMuchSmaller(join, side) && isSelective(join, type, 1 - side)))
                 && estimate(join, 1 - side).fileBytes().isPresent();
     }
 
@@ -100,7 +127,8 @@ final class AddRuntimeFilter extends OptionalRule {
                 List.of(exchanges.get(source)),
                 new ReduceOperator.KeyHashes(type, source, allowsSubpartitions));
         long bytes = estimate(join, 1 - source).fileBytes().orElseThrow();
-        return context.filterByKeys(join.callSite(), type, copies.pairsOf(target), bytes, hashes)
+        return context.filterByKeys(
+                        join.callSite(), copies.pairsOf(target), bytes, isSelective(join, type, 1 - source), hashes)
                 .map(pairs -> {
                     List<PlanNode> both = new ArrayList<>(exchanges);
                     both.set(

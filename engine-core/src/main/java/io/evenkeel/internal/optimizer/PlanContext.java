@@ -8,7 +8,6 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
-import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
@@ -85,6 +84,7 @@ public interface PlanContext {
      * job.
      *
      * @param bytes the size of the files that the pairs come from
+     * @param isSelective whether most pairs are expected to find no match, however many keys there are
      */
-    Optional<PlanNode> filterByKeys(CallSite site, JoinType type, PlanNode pairs, long bytes, PlanNode keyHashes);
+    Optional<PlanNode> filterByKeys(CallSite site, PlanNode pairs, long bytes, boolean isSelective, PlanNode keyHashes);
 }

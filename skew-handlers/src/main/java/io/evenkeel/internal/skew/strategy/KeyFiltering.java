@@ -9,7 +9,6 @@ import io.evenkeel.internal.exec.join.BloomFilter;
 import io.evenkeel.internal.exec.join.RuntimeFilterOperator;
 import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.exec.operator.PartitionAction;
-import io.evenkeel.internal.plan.JoinType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +22,8 @@ final class KeyFiltering {
     /** With fewer file bytes per key of the other side, most rows would pass. A few thousand keys cost nothing. */
     private static final int BYTES_OF_KEY = 32;
 
-    /** A semi join exists to drop rows, however many keys its right side has. */
-    private static final int BYTES_OF_SEMI_JOIN_KEY = 8;
+    /** The same for a join that is expected to drop most rows. */
+    private static final int BYTES_OF_SELECTIVE_KEY = 8;
 
     private static final int FEW_KEYS = 1 << 16;
 
@@ -35,11 +34,15 @@ final class KeyFiltering {
 
     /** As {@link SkewStrategies#withKeys}. */
     static <K, V> Optional<KeyedDataset<K, V>> filter(
-            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
+            SkewRewriting rewriting,
+            KeyedDataset<K, V> rows,
+            long bytes,
+            boolean isSelective,
+            Dataset<KeyHashBatch> hashes) {
         StrategySettings settings = StrategySettings.from(rewriting.configuration());
         long most = Math.min(
                 Math.min(settings.filteredKeys(), Runtime.getRuntime().maxMemory() / HEAP_OF_KEY),
-                Math.max(FEW_KEYS, bytes / (type == JoinType.SEMI ? BYTES_OF_SEMI_JOIN_KEY : BYTES_OF_KEY)));
+                Math.max(FEW_KEYS, bytes / (isSelective ? BYTES_OF_SELECTIVE_KEY : BYTES_OF_KEY)));
         if (most == 0 || bytes < settings.filteredFiles().bytes()) {
             return Optional.empty();
         }

@@ -40,8 +40,12 @@ public final class Strategies implements SkewStrategies {
 
     @Override
     public <K, V> Optional<KeyedDataset<K, V>> withKeys(
-            SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> rows, long bytes, Dataset<KeyHashBatch> hashes) {
-        return KeyFiltering.filter(rewriting, type, rows, bytes, hashes);
+            SkewRewriting rewriting,
+            KeyedDataset<K, V> rows,
+            long bytes,
+            boolean isSelective,
+            Dataset<KeyHashBatch> hashes) {
+        return KeyFiltering.filter(rewriting, rows, bytes, isSelective, hashes);
     }
 
     /** Returns the steps that always apply, and then the alternatives, of which the first possible one ends the chain. */

@@ -19,6 +19,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many rows are shuffled for a join one side of which conditions leave a part of. */
 class AddRuntimeFilterTest {
@@ -119,8 +121,9 @@ class AddRuntimeFilterTest {
 
     record Edge(long from, long to) {}
 
-    @Test
-    void pathsThatCloseNoTriangleAreNotShuffled() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pathsThatCloseNoTriangleAreNotShuffled(boolean isSemiJoin) {
         SplittableRandom random = new SplittableRandom(1);
         List<Edge> graph = Stream.generate(() -> new Edge(random.nextInt(1_000), random.nextInt(1_000)))
                 .limit(20_000)
@@ -141,9 +144,16 @@ class AddRuntimeFilterTest {
             Dataset<Edge> paths =
                     edges.join(edges, Edge::to, Edge::from, (one, next) -> new Edge(one.from(), next.to()));
 
-            assertThat(paths.semiJoin(edges, path -> path, edge -> edge).count())
-                    .isEqualTo(triangles);
+            Dataset<Edge> closed = isSemiJoin
+                    ? paths.semiJoin(edges, path -> path, edge -> edge)
+                    : paths.join(edges, path -> path, edge -> edge, (path, edge) -> path);
+
+            assertThat(closed.count()).isEqualTo(triangles);
             assertThat(shuffledRows(cluster)).isLessThan(3L * kept.size() + 2 * triangles);
+            assertThat(paths.join(edges, Edge::to, Edge::from, (path, edge) -> edge)
+                            .explain())
+                    .as("a key of one input closes no cycle")
+                    .doesNotContain("runtime filter");
         }
     }
 
