@@ -23,15 +23,6 @@ public final class BroadcastCollector implements ColumnSink {
     /** What the hash table is assumed to take per row. */
     private static final int TABLE_BYTES_PER_ROW = 20;
 
-    /**
-     * What a column that is not pruned takes per row, in an array that grows by doubling. A constant one counts too: one other value in any partition
-     * expands it for all rows.
-     */
-    private static final int COLUMN_BYTES_PER_ROW = 12;
-
-    /** The objects of a dictionary are negligible if a batch has this many rows for each. */
-    private static final int ROWS_PER_ENTRY = 16;
-
     /** One in this many rows of a batch is measured. It is prime, so that periodic data rarely biases the sample. */
     private static final int SAMPLE_STEP = 31;
 
@@ -46,11 +37,6 @@ public final class BroadcastCollector implements ColumnSink {
 
     /** The serialised size of the batches: a lower bound, in case the sample has missed their large values. */
     private long batchBytes;
-
-    /** The size of the batches as columns, and whether one has other values, whose objects count. */
-    private long columnBytes;
-
-    private boolean hasDistinctValues;
 
     private @Nullable ColumnRows planned;
     private @Nullable PairProjection projection;
@@ -103,13 +89,12 @@ public final class BroadcastCollector implements ColumnSink {
     }
 
     private boolean addSelected(ColumnRows pairs, PairProjection columns, int count) throws Exception {
-        BroadcastSide.Added added =
-                count < ColumnRows.FEWEST_ROWS ? null : writer.tryAdd(pairs, columns, positions, count);
-        for (int i = 0; i < count; i += added == null ? 1 : SAMPLE_STEP) {
+        int written = count < ColumnRows.FEWEST_ROWS ? -1 : writer.tryAdd(pairs, columns, positions, count);
+        for (int i = 0; i < count; i += written < 0 ? 1 : SAMPLE_STEP) {
             try {
                 Object key = columns.key().make(pairs, positions[i]);
                 Object value = type.emitsPairs() ? columns.value().make(pairs, positions[i]) : null;
-                if (added != null) {
+                if (written >= 0) {
                     sampledRows.add(key);
                     sampledRows.add(value);
                 } else if (!add(key, value)) {
@@ -119,14 +104,8 @@ public final class BroadcastCollector implements ColumnSink {
                 throw pairs.failedAt(positions[i], e);
             }
         }
-        if (added != null) {
-            batchBytes += added.bytes();
-            int read = columns.key().columnCount()
-                    + (type.emitsPairs() ? columns.value().columnCount() : 0);
-            columnBytes += (long) COLUMN_BYTES_PER_ROW * count * read + added.bytes();
-            hasDistinctValues |= columns.key().hasObjects()
-                    || (type.emitsPairs() && columns.value().hasObjects())
-                    || !added.pairs().hasOnlyRepeatedValues(ROWS_PER_ENTRY);
+        if (written >= 0) {
+            batchBytes += written;
             rows += count;
         }
         return bytes() <= limit;
@@ -134,10 +113,20 @@ public final class BroadcastCollector implements ColumnSink {
 
     /** Returns the estimated size of the rows so far. Above the limit, rows have been left out. */
     public long bytes() {
-        long objectBytes = Math.max(batchBytes, SAMPLE_STEP * sampledRows.bytes());
-        return singleRows.bytes()
-                + (hasDistinctValues ? objectBytes : Math.min(objectBytes, columnBytes))
-                + TABLE_BYTES_PER_ROW * rows;
+        long objects = Math.max(batchBytes, SAMPLE_STEP * sampledRows.bytes());
+        // The arrays of columns grow by doubling.
+        long batches = batchBytes == 0 || writer.hasDistinctValues()
+                ? objects
+                : Math.min(objects, batchBytes + columns().bytes() * 3 / 2);
+        return singleRows.bytes() + batches + TABLE_BYTES_PER_ROW * rows;
+    }
+
+    /**
+     * Returns the columns of the rows, which is complete after {@link #finish}. Together with those of the other partitions they may
+     * take more than the objects, in which a null is small.
+     */
+    public StoredColumns columns() {
+        return writer.columns();
     }
 
     /** Returns the blocks of all rows. */

@@ -34,16 +34,18 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
     @SuppressWarnings("ArrayRecordComponent") // never modified
     public record Block(String keyCodec, String valueCodec, byte[] bytes) {}
 
-    /** A batch that a {@link Writer} has taken, and its serialised size. */
-    record Added(Batch pairs, int bytes) {}
-
     /** Serialises the rows of one partition. Confined to the task's thread. */
     static final class Writer {
+        /** The objects of a dictionary are negligible if a batch has this many rows for each. */
+        private static final int ROWS_PER_ENTRY = 16;
+
         private final JoinType type;
         private final PairBatchBuilder builder;
         private final BatchSerde serde = new BatchSerde();
         private final ByteWriter out = new ByteWriter(0);
         private final List<Block> blocks = new ArrayList<>();
+        private StoredColumns columns = StoredColumns.NONE;
+        private boolean hasDistinctValues;
 
         Writer(JoinType type, CodecRegistry codecs) {
             this.type = type;
@@ -63,25 +65,35 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         /**
          * Copies the selected rows of a batch if they fit the row type that earlier rows have established.
          *
-         * @return null if nothing was added
+         * @return their serialised size, or -1 if nothing was added
          */
-        @Nullable
-        Added tryAdd(ColumnRows rows, PairProjection columns, int[] positions, int count) {
+        int tryAdd(ColumnRows rows, PairProjection projection, int[] positions, int count) {
             if (!builder.hasRowType()) {
-                return null;
+                return -1;
             }
             Batch pairs = new Batch(builder.rowType());
             pairs.blank();
             pairs.size(count);
             boolean fits = (type.matchesNull() || !pairs.keys().codec().accepts(null))
-                    && columns.key().projectKeys(rows, positions, count, pairs.keys())
-                    && (!type.emitsPairs() || columns.value().project(rows, positions, count, pairs.values()))
+                    && projection.key().projectKeys(rows, positions, count, pairs.keys())
+                    && (!type.emitsPairs() || projection.value().project(rows, positions, count, pairs.values()))
                     && count <= pairs.rowsAtATime();
             if (!fits) {
-                return null;
+                return -1;
             }
             flush();
-            return new Added(pairs, serialize(pairs));
+            hasDistinctValues |= !pairs.hasOnlyRepeatedValues(ROWS_PER_ENTRY);
+            return serialize(pairs);
+        }
+
+        /** Returns whether a batch of {@link #tryAdd} has had values that are too many to share their objects. */
+        boolean hasDistinctValues() {
+            return hasDistinctValues;
+        }
+
+        /** Returns the columns of the blocks so far. */
+        StoredColumns columns() {
+            return columns;
         }
 
         /** Returns the blocks of all rows. */
@@ -98,6 +110,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         }
 
         private int serialize(Batch pairs) {
+            columns = columns.plus(StoredColumns.of(pairs));
             int[] positions = new int[pairs.size()];
             Positions.ascend(0, positions.length, positions);
             out.reset();

@@ -120,16 +120,6 @@ public final class RowProjection {
         return computations.size();
     }
 
-    /** Returns the number of columns that its results are made of, with their null flags. */
-    public int columnCount() {
-        return form.columns().cardinality();
-    }
-
-    /** Returns whether one of those holds objects other than single values, which a batch may split into many columns. */
-    public boolean hasObjects() {
-        return hasObjects;
-    }
-
     /** Returns whether it computes an object such as a string for each row. */
     public boolean makesObjects() {
         return !computations.stream()

@@ -6,6 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.join.BroadcastCollector;
 import io.evenkeel.internal.exec.join.BroadcastSide;
+import io.evenkeel.internal.exec.join.StoredColumns;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.record.Pair;
@@ -29,13 +30,14 @@ final class SmallSide {
      *
      * @param limit the most that the whole side may take on the task's executor
      */
-    record Gathered(boolean isTooLarge, long bytes, long limit, List<BroadcastSide.Block> blocks) {}
+    record Gathered(
+            boolean isTooLarge, long bytes, long limit, List<BroadcastSide.Block> blocks, StoredColumns columns) {}
 
-    /** The rows of a side, and their estimated size as objects. */
+    /** The rows of a side, and their estimated size. */
     record Fetched(BroadcastSide side, long bytes) {}
 
     /**
-     * Returns the rows of a side in partition order. Gives up and retains nothing as soon as their size as objects
+     * Returns the rows of a side in partition order. Gives up and retains nothing as soon as their size as objects or as columns
      * exceeds the limit, so a task never holds more than the limit, and the driver no more than the limit plus the rows
      * of running tasks. Regardless of the limit, it also gives up before the rows crowd the heap of the driver or of an
      * executor.
@@ -46,12 +48,17 @@ final class SmallSide {
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, V> side, long limit, long otherBytes) {
         Map<Integer, Gathered> parts = new TreeMap<>();
         AtomicLong bytes = new AtomicLong();
+        StoredColumns[] columns = {StoredColumns.NONE};
         AtomicBoolean isOver = new AtomicBoolean();
         int tasks = Math.max(1, Math.min(side.numPartitions(), rewriting.slots()));
         PartitionAction<Pair<K, V>, Gathered> gathering = gathering(type, limit, heapLimit(), otherBytes, tasks);
         try {
             rewriting.run(side, gathering, "fetch a side to broadcast", (partition, gathered) -> {
-                if (isOver.get() || gathered.isTooLarge() || bytes.addAndGet(gathered.bytes()) > gathered.limit()) {
+                columns[0] = columns[0].plus(gathered.columns());
+                if (isOver.get()
+                        || gathered.isTooLarge()
+                        || bytes.addAndGet(gathered.bytes()) > gathered.limit()
+                        || columns[0].bytes() > gathered.limit()) {
                     isOver.set(true);
                     parts.clear();
                 } else {
@@ -69,7 +76,7 @@ final class SmallSide {
         }
         List<BroadcastSide.Block> blocks =
                 parts.values().stream().flatMap(part -> part.blocks().stream()).toList();
-        return Optional.of(new Fetched(new BroadcastSide(type, blocks), bytes.get()));
+        return Optional.of(new Fetched(new BroadcastSide(type, blocks), Math.max(bytes.get(), columns[0].bytes())));
     }
 
     private static <K, V> PartitionAction<Pair<K, V>, Gathered> gathering(
@@ -80,8 +87,8 @@ final class SmallSide {
             BroadcastCollector side = new BroadcastCollector(type, context.codecs(), taskLimit);
             rows.forEachRemaining(side);
             return side.bytes() <= taskLimit
-                    ? new Gathered(false, side.bytes(), Math.min(limit, heapLimit), side.finish())
-                    : new Gathered(true, 0, 0, List.of());
+                    ? new Gathered(false, side.bytes(), Math.min(limit, heapLimit), side.finish(), side.columns())
+                    : new Gathered(true, 0, 0, List.of(), StoredColumns.NONE);
         };
     }
 

@@ -97,6 +97,27 @@ class BroadcastSizeTest {
         }
     }
 
+    record Wide(long id, int a, int b, int c, int d, int e, int f, int g, int h, int i, int j, int k, int l) {
+        static Wide of(long id, int n) {
+            return new Wide(id, n, n, n, n, n, n, n, n, n, n, n, n);
+        }
+    }
+
+    @Test
+    void copiesOfAColumnCountOnceAnyPartitionFillsThem() throws IOException {
+        try (TestCluster cluster = cluster()) {
+            Dataset<Fact> facts = facts(cluster, 60_000);
+            Dataset<Wide> zeros = facts.map(fact -> Wide.of(fact.id(), 0));
+            Dataset<Wide> other = cluster.session().of(List.of(Wide.of(-1, 7)));
+
+            assertThat(fits(cluster, facts.map(fact -> new Pair<>(fact.id(), fact.first())), Pair::key))
+                    .isTrue();
+            assertThat(fits(cluster, facts.map(fact -> Wide.of(fact.id(), (int) fact.first())), Wide::id))
+                    .isFalse();
+            assertThat(fits(cluster, zeros.union(other), Wide::id)).isFalse();
+        }
+    }
+
     @Test
     void aScanIsBroadcastFromAThirdOfTheOtherSide() throws IOException {
         try (TestCluster cluster = cluster()) {
