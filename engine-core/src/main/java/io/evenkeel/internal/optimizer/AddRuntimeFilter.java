@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -19,6 +20,8 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Shuffles the filtered side of a join first, builds a Bloom filter of its keys, and drops rows of the other side that
@@ -65,46 +68,30 @@ final class AddRuntimeFilter extends OptionalRule {
     private PlanNode addFilter(ReduceNode join, List<PlanNode> exchanges, Request request) {
         JoinType type = JoinDecisions.shuffleJoinType(join).orElseThrow();
         int smaller = estimate(join, 0).filteredBytes() <= estimate(join, 1).filteredBytes() ? 0 : 1;
-        int source = canSupplyKeys(join, type, smaller) ? smaller : 1 - smaller;
-        Optional<PlanNode> rewritten = canSupplyKeys(join, type, source)
-                ? addFilter(join, type, source, exchanges, request)
-                : Optional.empty();
-        return rewritten.orElseGet(() -> copies.withInputs(join, exchanges));
-    }
-
-    private Estimate estimate(ReduceNode join, int side) {
-        return estimates.of(join.inputs().get(side));
+        List<Integer> sources = Stream.of(smaller, 1 - smaller)
+                .filter(side -> canSupplyKeys(join, type, side))
+                .toList();
+        Optional<Source> source = sources.stream()
+                .filter(side -> closesCycle(join, side))
+                .map(side -> new Source(side, true))
+                .findFirst()
+                .or(() -> sources.stream()
+                        .filter(side -> lacksKeys(join, type, side))
+                        .map(side -> new Source(side, type == JoinType.SEMI && side == 1))
+                        .findFirst());
+        return source.flatMap(keys -> addFilter(join, type, keys, exchanges, request))
+                .orElseGet(() -> copies.withInputs(join, exchanges));
     }
 
     /**
-     * Returns whether a join is likely to drop most rows of one side even if the other has no filter. A semi join exists to do so.
-     * A key that combines both inputs of an earlier join closes a cycle, as the third edge of a triangle does, and few
-     * combinations exist.
+     * The side whose keys go into a filter.
+     *
+     * @param isSelective whether most rows of the other side are expected to find no match, however many keys there are
      */
-    private static boolean isSelective(ReduceNode join, JoinType type, int side) {
-        if (type == JoinType.SEMI && side == 0) {
-            return true;
-        }
-        ExchangeNode exchange = join.exchanges().get(side);
-        PartsRead withKey = FunctionReads.of(exchange.key()).read(PartsRead.ALL);
-        PartsRead anyway = PartsRead.NOTHING;
-        PlanNode rows = exchange.input();
-        for (; rows instanceof PipeNode pipe; rows = pipe.input()) {
-            withKey = pipe.operator().partsRead(withKey);
-            anyway = pipe.operator().partsRead(anyway);
-        }
-        PartsRead ofKey = withKey.withoutInspected().value();
-        PartsRead ofOthers = anyway.withoutInspected().value();
-        return JoinDecisions.shuffleJoinType(rows).filter(JoinType::emitsPairs).isPresent()
-                && !ofKey.isAll()
-                && !ofKey.key().equals(ofOthers.key())
-                && !ofKey.value().equals(ofOthers.value());
-    }
+    private record Source(int side, boolean isSelective) {}
 
-    private boolean isMuchSmaller(ReduceNode join, int side) {
-        return estimate(join, side).fileBytes().isPresent()
-                && 2 * estimate(join, side).filteredBytes()
-                        <= estimate(join, 1 - side).filteredBytes();
+    private Estimate estimate(ReduceNode join, int side) {
+        return estimates.of(join.inputs().get(side));
     }
 
     /** The keys must be the same when they are recomputed, and the join must drop unmatched rows of the other side. */
@@ -112,13 +99,53 @@ final class AddRuntimeFilter extends OptionalRule {
         boolean keepsOtherSide = side == 0 ? type.keepsRight() : type.keepsLeft();
         return !keepsOtherSide
                 && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
-                && (estimate(join, side).isMoreFilteredThan(estimate(join, 1 - side))
-                        || (isMuchSmaller(join, side) && isSelective(join, type, 1 - side)))
                 && estimate(join, 1 - side).fileBytes().isPresent();
     }
 
+    /** Returns whether a side probably lacks many keys of the other. A semi join is a filter itself, so few keys suggest that. */
+    private boolean lacksKeys(ReduceNode join, JoinType type, int side) {
+        Estimate own = estimate(join, side);
+        Estimate other = estimate(join, 1 - side);
+        return own.isMoreFilteredThan(other)
+                || (type == JoinType.SEMI
+                        && side == 1
+                        && own.fileBytes().isPresent()
+                        && 2 * own.filteredBytes() < other.filteredBytes());
+    }
+
+    /**
+     * Returns whether a side is joined by a key that combines both inputs of an earlier, larger join, as the third edge of a triangle
+     * is. Few such combinations exist, and that join may return far more rows than its files suggest.
+     */
+    private boolean closesCycle(ReduceNode join, int side) {
+        OptionalLong bytes = estimate(join, side).fileBytes();
+        ExchangeNode other = join.exchanges().get(1 - side);
+        if (bytes.isEmpty()
+                || bytes.getAsLong() > estimate(join, 1 - side).fileBytes().orElseThrow() / 2
+                || JoinDecisions.shuffleJoinType(InPlaceReductions.belowPipes(other.input()))
+                        .filter(JoinType::emitsPairs)
+                        .isEmpty()) {
+            return false;
+        }
+        PartsRead withKey = FunctionReads.of(other.key()).read(PartsRead.ALL);
+        PartsRead anyway = PartsRead.NOTHING;
+        for (PlanNode rows = other.input(); rows instanceof PipeNode pipe; rows = pipe.input()) {
+            // A filter passes its rows on, and what it tests may be in the key as well.
+            if (!(pipe.operator() instanceof FilterOperator)) {
+                withKey = pipe.operator().partsRead(withKey);
+                anyway = pipe.operator().partsRead(anyway);
+            }
+        }
+        PartsRead ofKey = withKey.withoutInspected().value();
+        PartsRead ofOthers = anyway.withoutInspected().value();
+        return !ofKey.isAll()
+                && !ofKey.key().equals(ofOthers.key())
+                && !ofKey.value().equals(ofOthers.value());
+    }
+
     private Optional<PlanNode> addFilter(
-            ReduceNode join, JoinType type, int source, List<PlanNode> exchanges, Request request) {
+            ReduceNode join, JoinType type, Source keys, List<PlanNode> exchanges, Request request) {
+        int source = keys.side();
         ExchangeNode target = (ExchangeNode) exchanges.get(1 - source);
         // Any action may follow explain().
         boolean allowsSubpartitions = !request.isExplain() && request.sight() != PartitionVisibility.NUMBERS;
@@ -127,8 +154,7 @@ final class AddRuntimeFilter extends OptionalRule {
                 List.of(exchanges.get(source)),
                 new ReduceOperator.KeyHashes(type, source, allowsSubpartitions));
         long bytes = estimate(join, 1 - source).fileBytes().orElseThrow();
-        return context.filterByKeys(
-                        join.callSite(), copies.pairsOf(target), bytes, isSelective(join, type, 1 - source), hashes)
+        return context.filterByKeys(join.callSite(), copies.pairsOf(target), bytes, keys.isSelective(), hashes)
                 .map(pairs -> {
                     List<PlanNode> both = new ArrayList<>(exchanges);
                     both.set(

@@ -141,8 +141,9 @@ class AddRuntimeFilterTest {
                     .of(graph)
                     .filter(edge -> edge.from() < edge.to())
                     .cache();
-            Dataset<Edge> paths =
+            Dataset<Edge> walks =
                     edges.join(edges, Edge::to, Edge::from, (one, next) -> new Edge(one.from(), next.to()));
+            Dataset<Edge> paths = walks.filter(walk -> walk.from() != walk.to());
 
             Dataset<Edge> closed = isSemiJoin
                     ? paths.semiJoin(edges, path -> path, edge -> edge)
@@ -150,7 +151,7 @@ class AddRuntimeFilterTest {
 
             assertThat(closed.count()).isEqualTo(triangles);
             assertThat(shuffledRows(cluster)).isLessThan(3L * kept.size() + 2 * triangles);
-            assertThat(paths.join(edges, Edge::to, Edge::from, (path, edge) -> edge)
+            assertThat(walks.join(edges, Edge::to, Edge::from, (walk, edge) -> edge)
                             .explain())
                     .as("a key of one input closes no cycle")
                     .doesNotContain("runtime filter");
