@@ -102,6 +102,8 @@
     <test.forks>2</test.forks>
     <!-- Whether tests with the tag scaled run at their full size. -->
     <test.fullSize>false</test.fullSize>
+    <!-- A test that takes longer fails with a thread dump. -->
+    <test.timeout>5 m</test.timeout>
     <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</test.argLine>
   </properties>
 
@@ -548,6 +550,8 @@
             <evenkeel.root>${maven.multiModuleProjectDirectory}</evenkeel.root>
             <jdk17.home>${jdk17.home}</jdk17.home>
             <evenkeel.test.fullSize>${test.fullSize}</evenkeel.test.fullSize>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -688,6 +692,7 @@
         <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <test.jit/>
         <test.fullSize>true</test.fullSize>
+        <test.timeout>6 h</test.timeout>
         <test.forks>1</test.forks>
         <test.excludedGroups/>
       </properties>
