@@ -6,6 +6,7 @@ import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.RowContainer;
+import io.evenkeel.internal.vector.RowLengths;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class SortBuffer {
             return bytes;
         }
         int[] lengths = scratch(count);
-        moreKeys.lengths(lengths);
+        RowLengths.of(moreKeys, lengths);
         long length = 0;
         for (int row = 0; row < count; row++) {
             length += lengths[row];

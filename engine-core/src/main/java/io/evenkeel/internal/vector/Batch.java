@@ -310,42 +310,8 @@ public final class Batch {
         return codec().read(new ByteReader(out.array()));
     }
 
-    /** Estimates the length of the encoding of each row. Fixed-width values count also where they are null. */
-    public void lengths(int[] into) {
-        Arrays.fill(into, 0, size, fixedLength());
-        for (Leaf leaf : leaves) {
-            if (leaf.column().longestValue() > 0) {
-                addLengths(leaf.column().dictionary(), leaf.column().words(size), into);
-            }
-        }
-    }
-
-    /** Returns the sum of the {@link #lengths}. */
-    public long totalLength() {
-        long total = (long) size * fixedLength();
-        for (Leaf leaf : leaves) {
-            if (leaf.column().longestValue() > 0) {
-                Dictionary dictionary = leaf.column().dictionary();
-                long[] ids = leaf.column().words(size);
-                for (int row = 0; row < size; row++) {
-                    total += dictionary.length((int) ids[row]);
-                }
-            }
-        }
-        return total;
-    }
-
-    /** Returns the result of {@link #lengths} if it is the same for any row of these columns, and otherwise -1. */
-    public int commonLength() {
-        for (Leaf leaf : leaves) {
-            if (leaf.column().longestValue() > 0) {
-                return -1;
-            }
-        }
-        return fixedLength();
-    }
-
-    private int fixedLength() {
+    /** Returns the length of the encoding of a row without its dictionary entries. */
+    int fixedLength() {
         int fixed = 0;
         for (int column = 0;
                 column < leaves.length;
@@ -358,12 +324,6 @@ public final class Batch {
                     : leaf.kind() != null ? leaf.kind().width() : leaf.part().type() == String.class ? 1 : 0;
         }
         return fixed;
-    }
-
-    private void addLengths(Dictionary dictionary, long[] numbers, int[] into) {
-        for (int row = 0; row < size; row++) {
-            into[row] += dictionary.length((int) numbers[row]);
-        }
     }
 
     /** Adds the rows of another batch of the same type. */

@@ -34,7 +34,7 @@ public final class BlockEncoder {
             lengths = new int[rows.size()];
             Arrays.setAll(positions, row -> row);
         }
-        rows.lengths(lengths);
+        RowLengths.of(rows, lengths);
         for (int from = 0; from < rows.size(); ) {
             int to = blockEnd(rows, from);
             block.reset();

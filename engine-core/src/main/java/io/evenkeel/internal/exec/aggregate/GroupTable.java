@@ -14,6 +14,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.Positions;
+import io.evenkeel.internal.vector.RowLengths;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -226,12 +227,12 @@ public final class GroupTable {
     }
     /** Returns an estimate of how much the states can grow by merging these pairs. */
     long maxGrowth(Batch pairs) {
-        return stateType() != null ? 0 : pairs.values().totalLength();
+        return stateType() != null ? 0 : RowLengths.total(pairs.values());
     }
 
     private int[] lengths(Batch batch) {
         lengths = lengths.length < batch.size() ? new int[batch.size()] : lengths;
-        batch.lengths(lengths);
+        RowLengths.of(batch, lengths);
         return lengths;
     }
 

@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.RowLengths;
 
 /**
  * Measures how much a partial aggregation would shrink the rows that bypass it. It aggregates all rows of one key in {@value
@@ -48,7 +49,7 @@ final class ReductionSample implements AutoCloseable {
         }
         table.merge(pairs, Integer.MAX_VALUE);
         rows += pairs.size();
-        rowBytes += pairs.totalLength();
+        rowBytes += RowLengths.total(pairs);
         boolean isFull = !memory.growWithin(table.bytes(0), maxBytes);
         if (isFull || rowBytes >= nextCheck) {
             nextCheck = 2 * rowBytes;
@@ -66,7 +67,7 @@ final class ReductionSample implements AutoCloseable {
         for (int group = 0; group < table.size(); ) {
             Batch pairs = table.pairs(group);
             group += pairs.size();
-            bytes += pairs.totalLength();
+            bytes += RowLengths.total(pairs);
         }
         return bytes;
     }

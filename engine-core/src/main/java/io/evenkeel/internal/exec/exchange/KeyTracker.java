@@ -11,6 +11,7 @@ import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import io.evenkeel.internal.shuffle.sketch.KeySketcher;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
+import io.evenkeel.internal.vector.RowLengths;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -95,10 +96,10 @@ public final class KeyTracker {
 
     /** Returns the number of selected rows. */
     private int select(KeySketcher counting, Batch pairs, long[] hashes, int[] partitions, boolean areKeysTogether) {
-        commonBytes = areKeysTogether ? pairs.commonLength() : -1;
+        commonBytes = areKeysTogether ? RowLengths.common(pairs) : -1;
         if (commonBytes < 0) {
             rowBytes = rowBytes.length < pairs.size() ? new int[pairs.size()] : rowBytes;
-            pairs.lengths(rowBytes);
+            RowLengths.of(pairs, rowBytes);
             return counting.select(hashes, rowBytes, partitions, pairs.size(), selected);
         }
         return maySkip && counting.skips(hashes, commonBytes, pairs.size())
@@ -134,7 +135,7 @@ public final class KeyTracker {
     }
 
     private boolean skips(KeySketcher counting, Batch pairs, BatchHasher hasher) {
-        int length = pairs.commonLength();
+        int length = RowLengths.common(pairs);
         int count = length < 0 || selected.length < pairs.size() ? 0 : counting.nextSample(pairs.size(), selected);
         if (count == 0) {
             return false;

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.RowLengths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -121,7 +122,7 @@ public final class RowDecoder {
 
     private IntFunction<@Nullable Object> byCodec(Batch batch) {
         int[] offsets = new int[batch.size() + 1];
-        batch.lengths(offsets);
+        RowLengths.of(batch, offsets);
         ByteWriter encoded = new ByteWriter(Arrays.stream(offsets).sum());
         offsets[0] = 0;
         for (int row = 0; row < batch.size(); row++) {
