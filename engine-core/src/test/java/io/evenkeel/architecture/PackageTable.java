@@ -132,7 +132,7 @@ final class PackageTable {
         "skew.**: exec.exchange skew.** codec.compression command plan.adapt plan task exec.result format.csv format.json text format.text packing format.compression file format.file operator exec.operator broadcast exec.broadcast"
                 + " shuffle shuffle.sketch exec.aggregate memory codec event.log event config stats "
                 + BASE,
-        "skew.strategy: exec.join lambda dataset broadcast exec.broadcast plan operator exec.operator shuffle.sketch memory codec config stats "
+        "skew.strategy: exec.result exec.join lambda dataset broadcast exec.broadcast plan operator exec.operator shuffle.sketch memory codec config stats "
                 + BASE,
         // in Apache Spark's own jobs
         "spark: skew.spark",

@@ -107,17 +107,18 @@ final class RowCalls {
             return change;
         }
         Value value = type == null ? null : casts.toColumn(arguments.get(arguments.size() - 1), type);
-        if (value != null) {
-            return new Value.ChangedRow(change.row(), change.column(), null, change.columnType(), value);
+        if (value == null) {
+            findings.mayThrow();
+            arguments.subList(1, arguments.size()).forEach(findings::consume);
+            // Whatever the schema, a column that is given with its type has this value if the call returns.
+            ColumnType given =
+                    type == null && arguments.size() == 4 ? constant(arguments.get(2), ColumnType.class) : null;
+            if (given == null || !(arguments.get(3) instanceof Value.Input input)) {
+                return change;
+            }
+            value = casts.toColumn(input, given);
         }
-        findings.mayThrow();
-        arguments.subList(1, arguments.size()).forEach(findings::consume);
-        // Whatever the schema, a column that is given with its type has this value if the call returns.
-        ColumnType given = type == null && arguments.size() == 4 ? constant(arguments.get(2), ColumnType.class) : null;
-        return given != null && arguments.get(3) instanceof Value.Input input
-                ? new Value.ChangedRow(
-                        change.row(), change.column(), null, change.columnType(), casts.toColumn(input, given))
-                : change;
+        return new Value.ChangedRow(change.row(), change.column(), null, change.columnType(), value);
     }
 
     /** Returns the result of {@code select} or {@code drop}. With a known schema, both are a selection that cannot fail. */

@@ -125,7 +125,7 @@ public final class SegmentSort {
             return false;
         }
         boolean isDecimal = type.type() == BigDecimal.class;
-        PrimitiveKind kind = type.kind() == RowType.Kind.NUMBER ? PrimitiveKind.of(type.type()) : PrimitiveKind.LONG;
+        PrimitiveKind kind = PrimitiveKind.ofWords(type);
         for (int column = 0; column < (isDecimal ? 2 : values.columns()); column++) {
             addWord(values.column(column).words(count), kind, direction.isDescending(), count);
             if (flags != null) {

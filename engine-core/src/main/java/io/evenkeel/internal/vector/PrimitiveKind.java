@@ -3,6 +3,7 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Primitives;
+import io.evenkeel.internal.codec.RowType;
 
 /** The primitive type of the words in a vector, and its encoding in a row. */
 public enum PrimitiveKind {
@@ -31,6 +32,11 @@ public enum PrimitiveKind {
             }
         }
         throw new IllegalArgumentException(type + " is not primitive");
+    }
+
+    /** Returns the kind of the words of a number, or of a logical type. */
+    public static PrimitiveKind ofWords(RowType type) {
+        return type.kind() == RowType.Kind.NUMBER ? of(type.type()) : LONG;
     }
 
     public int width() {

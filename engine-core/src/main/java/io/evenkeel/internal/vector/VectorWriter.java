@@ -251,11 +251,7 @@ public final class VectorWriter {
      * @return false if they are not valid UTF-8 or too long, and the caller has to {@link #set} the string
      */
     public boolean setUtf8(int row, byte[] bytes, int start, int length) {
-        int id = hasRoom(length) ? dictionary.addUtf8(bytes, start, length) : -1;
-        if (id >= 0) {
-            setWord(row, intern(id));
-        }
-        return id >= 0;
+        return setUtf8(row, bytes, start, length, false);
     }
 
     /**
@@ -263,9 +259,13 @@ public final class VectorWriter {
      * miss the CPU cache, and so may get a second entry for it.
      */
     public boolean setNewUtf8(int row, byte[] bytes, int start, int length) {
+        return setUtf8(row, bytes, start, length, true);
+    }
+
+    private boolean setUtf8(int row, byte[] bytes, int start, int length, boolean isNew) {
         int id = hasRoom(length) ? dictionary.addUtf8(bytes, start, length) : -1;
         if (id >= 0) {
-            setWord(row, dictionary.exceedsCache() ? id : intern(id));
+            setWord(row, isNew && dictionary.exceedsCache() ? id : intern(id));
         }
         return id >= 0;
     }

@@ -108,8 +108,9 @@ final class RangePartitioner {
                 words = field == null
                         ? null
                         : IntStream.range(0, bounds.length)
-                                .mapToLong(i ->
-                                        kindOf(field).ordered(field.column(0).get(i)) ^ flip)
+                                .mapToLong(i -> PrimitiveKind.ofWords(field.rowType())
+                                                .ordered(field.column(0).get(i))
+                                        ^ flip)
                                 .toArray();
             }
         }
@@ -132,15 +133,9 @@ final class RangePartitioner {
         return isOrdered && (field.size() == 0 || !field.hasNull()) ? field.present() : null;
     }
 
-    private static PrimitiveKind kindOf(Batch field) {
-        return field.rowType().kind() == RowType.Kind.NUMBER
-                ? PrimitiveKind.of(field.rowType().type())
-                : PrimitiveKind.LONG;
-    }
-
     /** A key is created only if its first word is that of a bound, and is not all of the key. */
     private void partitionWords(Batch keys, Batch field, long[] ofBounds, int[] into) {
-        PrimitiveKind kind = kindOf(field);
+        PrimitiveKind kind = PrimitiveKind.ofWords(field.rowType());
         long[] column = field.column(0).words(keys.size());
         IntFunction<@Nullable Object> objects = keys.rowType().kind() == RowType.Kind.NUMBER ? null : objects(keys);
         for (int row = 0; row < keys.size(); row++) {

@@ -221,12 +221,10 @@ public final class ReduceInputs {
 
     /** Returns the size that a share would have if all reducers were equal. */
     private static long meanBytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
-        double bytes = 0;
-        for (MapStatus status : statuses) {
-            int reducers = status.sizes().reducers();
-            bytes += (double) status.sizes().bytes(0, reducers) / reducers;
-        }
-        return (long) (bytes * (share.end() - share.first()));
+        return statuses.isEmpty()
+                ? 0
+                : (long)
+                        ((double) bytes(statuses) / statuses.get(0).sizes().reducers() * (share.end() - share.first()));
     }
 
     private static long bytes(List<MapStatus> statuses) {

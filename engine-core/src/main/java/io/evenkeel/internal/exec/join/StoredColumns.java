@@ -41,9 +41,14 @@ public record StoredColumns(long rows, long[] nonZero, long[] alwaysOne) {
 
     /** Returns the size of the words of the columns. */
     public long bytes() {
-        return Long.BYTES
-                * rows
-                * (BitSet.valueOf(nonZero).cardinality()
-                        - BitSet.valueOf(alwaysOne).cardinality());
+        return Long.BYTES * rows * (count(nonZero) - count(alwaysOne));
+    }
+
+    private static int count(long[] columns) {
+        int count = 0;
+        for (long word : columns) {
+            count += Long.bitCount(word);
+        }
+        return count;
     }
 }

@@ -29,6 +29,19 @@ public final class ResultBudget {
         return new ResultBudget("the result of " + action, Runtime.getRuntime().maxMemory());
     }
 
+    /** Runs a job that only an optimisation needs. Returns false if its result is too large for the driver. */
+    public static boolean tryRun(Runnable job) {
+        try {
+            job.run();
+            return true;
+        } catch (EngineException e) {
+            if (e.code() != ErrorCode.RESULT_TOO_LARGE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /** Counts bytes that the driver will have to hold later. */
     public void expect(long bytes) {
         expectedBytes += bytes;

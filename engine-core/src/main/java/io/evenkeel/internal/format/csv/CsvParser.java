@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Parses the rows of a file piece into fields, byte by byte, in the states of {@link CsvState}. A row belongs to the
  * piece that contains its first byte. Fields are decoded to strings on demand. Confined to the task's thread; closes
  * its bytes.
+ *
+ * <p>The class is long because the state machine and the accessors of its fields share one buffer.
  */
 final class CsvParser implements AutoCloseable {
 

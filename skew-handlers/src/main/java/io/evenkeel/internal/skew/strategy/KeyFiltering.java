@@ -2,13 +2,12 @@ package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.join.BloomFilter;
 import io.evenkeel.internal.exec.join.RuntimeFilterOperator;
 import io.evenkeel.internal.exec.operator.KeyHashBatch;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.exec.result.ResultBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,16 +46,9 @@ final class KeyFiltering {
             return Optional.empty();
         }
         Gathered all = new Gathered(most);
-        try {
-            rewriting.runAsPlanned(
-                    hashes, gathering(most), "build Bloom filter", (partition, some) -> all.addAll(some));
-        } catch (EngineException e) {
-            if (e.code() != ErrorCode.RESULT_TOO_LARGE) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-        return all.areTooMany()
+        boolean fits = ResultBudget.tryRun(() -> rewriting.runAsPlanned(
+                hashes, gathering(most), "build Bloom filter", (partition, some) -> all.addAll(some)));
+        return !fits || all.areTooMany()
                 ? Optional.empty()
                 : rewriting
                         .broadcast(BloomFilter.of(all.hashes))

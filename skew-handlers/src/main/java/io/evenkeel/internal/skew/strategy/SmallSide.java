@@ -1,13 +1,12 @@
 package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.dataset.KeyedDataset;
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
 import io.evenkeel.internal.exec.join.BroadcastCollector;
 import io.evenkeel.internal.exec.join.BroadcastSide;
 import io.evenkeel.internal.exec.join.StoredColumns;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.record.Pair;
 import java.util.List;
@@ -52,26 +51,20 @@ final class SmallSide {
         AtomicBoolean isOver = new AtomicBoolean();
         int tasks = Math.max(1, Math.min(side.numPartitions(), rewriting.slots()));
         PartitionAction<Pair<K, V>, Gathered> gathering = gathering(type, limit, heapLimit(), otherBytes, tasks);
-        try {
-            rewriting.run(side, gathering, "fetch a side to broadcast", (partition, gathered) -> {
-                columns[0] = columns[0].plus(gathered.columns());
-                if (isOver.get()
-                        || gathered.isTooLarge()
-                        || bytes.addAndGet(gathered.bytes()) > gathered.limit()
-                        || columns[0].bytes() > gathered.limit()) {
-                    isOver.set(true);
-                    parts.clear();
-                } else {
-                    parts.put(partition.value(), gathered);
-                }
-            });
-        } catch (EngineException e) {
-            if (e.code() != ErrorCode.RESULT_TOO_LARGE) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-        if (isOver.get()) {
+        boolean fits = ResultBudget.tryRun(() ->
+                rewriting.run(side, gathering, "fetch a side to broadcast", (partition, gathered) -> {
+                    columns[0] = columns[0].plus(gathered.columns());
+                    if (isOver.get()
+                            || gathered.isTooLarge()
+                            || bytes.addAndGet(gathered.bytes()) > gathered.limit()
+                            || columns[0].bytes() > gathered.limit()) {
+                        isOver.set(true);
+                        parts.clear();
+                    } else {
+                        parts.put(partition.value(), gathered);
+                    }
+                }));
+        if (!fits || isOver.get()) {
             return Optional.empty();
         }
         List<BroadcastSide.Block> blocks =

@@ -102,6 +102,7 @@ class AddRuntimeFilterTest {
             Dataset<Sale> others = all.filter(sale -> sale.shop() % 100 == 1);
 
             assertThat(isFiltered(some, some)).isFalse();
+            assertThat(isFiltered(others, others)).isFalse();
             assertThat(isFiltered(some, some.distinct())).isFalse();
             assertThat(isFiltered(some, some.union(some))).isFalse();
             assertThat(isFiltered(all, some.union(all))).isFalse();
