@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * another one, so this equals matching the characters. Confined to one thread.
  */
 public final class StringMatcher {
+
+    /** A string that is matched alone takes about this many times as long as one of a whole dictionary. */
+    private static final int SINGLE_MATCH_COST = 4;
+
     private final byte[] constant;
     private final boolean isAtStart;
     private final boolean isAtEnd;
@@ -43,6 +47,46 @@ public final class StringMatcher {
         }
     }
 
+    /** Does the same, but may store 0 or 1 at will in the rows whose word in {@code needed} is 0 instead of 1. */
+    public void match(Vector strings, int count, long[] needed, long[] into) {
+        Dictionary values = strings.dictionary();
+        if (!values.isFlat()
+                || SINGLE_MATCH_COST * sum(needed, count) >= values.size() - (values == dictionary ? matched : 1)) {
+            match(strings, count, into);
+            return;
+        }
+        long[] ids = strings.words(count);
+        for (int row = 0; row < count; row++) {
+            into[row] = needed[row] != 0 && ids[row] != 0 && matches(values, (int) ids[row]) ? 1 : 0;
+        }
+    }
+
+    private static long sum(long[] words, int count) {
+        long sum = 0;
+        for (int row = 0; row < count; row++) {
+            sum += words[row];
+        }
+        return sum;
+    }
+
+    private boolean matches(Dictionary values, int id) {
+        return isAnchored()
+                ? hasAtAnchor(values, id)
+                : ByteSearch.find(constant, values.array(), values.start(id), values.start(id + 1)) >= 0;
+    }
+
+    /** Returns whether only one position of a string has to be compared. */
+    private boolean isAnchored() {
+        return isAtStart || isAtEnd || constant.length == 0;
+    }
+
+    private boolean hasAtAnchor(Dictionary values, int id) {
+        int excess = values.length(id) - constant.length;
+        int start = values.start(id) + (isAtStart ? 0 : excess);
+        return ((isAtStart && isAtEnd) ? excess == 0 : excess >= 0)
+                && Arrays.equals(values.array(), start, start + constant.length, constant, 0, constant.length);
+    }
+
     private byte[] results(Dictionary values) {
         if (values != dictionary) {
             dictionary = values;
@@ -52,7 +96,7 @@ public final class StringMatcher {
         if (results.length < size) {
             results = Arrays.copyOf(results, size + size / 2);
         }
-        if (isAtStart || isAtEnd || constant.length == 0) {
+        if (isAnchored()) {
             compare(values, matched, size);
         } else if (matched < size) {
             search(values, matched, size);
@@ -63,11 +107,7 @@ public final class StringMatcher {
 
     private void compare(Dictionary values, int from, int to) {
         for (int id = from; id < to; id++) {
-            int excess = values.length(id) - constant.length;
-            int start = values.start(id) + (isAtStart ? 0 : excess);
-            boolean matches = ((isAtStart && isAtEnd) ? excess == 0 : excess >= 0)
-                    && Arrays.equals(values.array(), start, start + constant.length, constant, 0, constant.length);
-            results[id] = (byte) (matches ? 1 : 0);
+            results[id] = (byte) (hasAtAnchor(values, id) ? 1 : 0);
         }
     }
 

@@ -19,6 +19,21 @@ class StringMatcherTest {
     }
 
     @Test
+    void aFlatDictionaryIsNotSearchedForRowsThatAreNotNeeded() {
+        VectorWriter writer = new VectorWriter(String.class, Usage.FLAT, new ObjectSizes());
+        long[] needed = new long[100];
+        for (int row = 0; row < needed.length; row++) {
+            writer.set(row, "page " + row);
+        }
+        needed[7] = 1;
+        long[] found = new long[needed.length];
+
+        new StringMatcher("age", false, false).match(writer.vector(), found.length, needed, found);
+
+        assertThat(found).isEqualTo(needed);
+    }
+
+    @Test
     void agreesWithStringsInSharedAndFlatDictionaries() {
         Seeds.each("StringMatcherTest", 100, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
@@ -38,6 +53,14 @@ class StringMatcherTest {
                     expected[row] = value != null && oracle.test(value, constant) ? 1 : 0;
                 }
                 long[] found = new long[expected.length];
+                int rarity = 1 + random.nextInt(12);
+                long[] needed = random.longs(expected.length, 0, rarity)
+                        .map(draw -> draw == 0 ? 1 : 0)
+                        .toArray();
+                matcher.match(writer.vector(), found.length, needed, found);
+                for (int row = 0; row < found.length; row++) {
+                    assertThat(found[row]).isBetween(needed[row] & expected[row], (1 - needed[row]) | expected[row]);
+                }
                 matcher.match(writer.vector(), found.length, found);
                 assertThat(found).isEqualTo(expected);
                 writer.nextBatch(found.length);

@@ -36,6 +36,11 @@ public final class ComparisonKernels {
 
         /** Stores 1 where the test holds and 0 elsewhere. Returns false if it cannot be evaluated on these vectors. */
         boolean test(Vector[] columns, int count, long[] into);
+
+        /** Does the same, but may store 0 or 1 at will in the rows whose word in {@code needed} is 0. */
+        default boolean test(Vector[] columns, int count, long[] needed, long[] into) {
+            return test(columns, count, into);
+        }
     }
 
     /** Returns the kernel of a comparison; empty if its value is not stored in words that are ordered like it. */

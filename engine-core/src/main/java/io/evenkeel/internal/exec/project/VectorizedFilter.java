@@ -75,13 +75,28 @@ final class VectorizedFilter implements Prefilter.Marker {
                 test.constant(),
                 match == Match.EQUALS || match == Match.STARTS_WITH,
                 match == Match.EQUALS || match == Match.ENDS_WITH);
-        return Optional.of((columns, count, into) -> {
-            boolean isUtf8 = columns[strings.number()].dictionary().isUtf8();
+        return Optional.of(new Matching(strings.number(), matcher));
+    }
+
+    private record Matching(int column, StringMatcher matcher) implements Kernel {
+
+        @Override
+        public boolean test(Vector[] columns, int count, long[] into) {
+            boolean isUtf8 = columns[column].dictionary().isUtf8();
             if (isUtf8) {
-                matcher.match(columns[strings.number()], count, into);
+                matcher.match(columns[column], count, into);
             }
             return isUtf8;
-        });
+        }
+
+        @Override
+        public boolean test(Vector[] columns, int count, long[] needed, long[] into) {
+            boolean isUtf8 = columns[column].dictionary().isUtf8();
+            if (isUtf8) {
+                matcher.match(columns[column], count, needed, into);
+            }
+            return isUtf8;
+        }
     }
 
     /** Returns the column that is 0 exactly where a null test holds; -1 for other tests. */
@@ -128,6 +143,7 @@ final class VectorizedFilter implements Prefilter.Marker {
 
     @Override
     public boolean mark(Vector[] columns, int count, long[] into) {
+        Arrays.fill(into, 0, count, 1);
         evaluate(decision, columns, count, into, 0);
         return true;
     }
@@ -137,32 +153,35 @@ final class VectorizedFilter implements Prefilter.Marker {
         return isExact;
     }
 
-    private void evaluate(Decision root, Vector[] columns, int count, long[] into, int depth) {
+    /** Sets the marks to 0 in the rows that a decision rejects. Its tests need to be right only where a mark is still 1. */
+    private void evaluate(Decision root, Vector[] columns, int count, long[] marks, int depth) {
         Decision node = skipNullTests(root, columns, count);
         if (!(node instanceof Branch branch)) {
             isExact &= node != Outcome.UNKNOWN;
-            Arrays.fill(into, 0, count, node == Outcome.FALSE ? 0 : 1);
-            return;
-        } else if (branch.ifTrue() == Outcome.FALSE || branch.ifFalse() == Outcome.FALSE) {
-            evaluateConjunction(branch, columns, count, into, depth);
+            if (node == Outcome.FALSE) {
+                Arrays.fill(marks, 0, count, 0);
+            }
             return;
         }
-        long[] ifFalse = buffer(2 * depth, count);
-        long[] holds = buffer(2 * depth + 1, count);
-        evaluate(branch.ifTrue(), columns, count, into, depth + 1);
-        evaluate(branch.ifFalse(), columns, count, ifFalse, depth + 1);
-        // An unknown test admits both sides.
-        choose(test(branch.test(), columns, count, holds) ? holds : into, into, ifFalse, count);
-    }
-
-    /** Evaluates a branch that rejects the rows on one side. */
-    private void evaluateConjunction(Branch branch, Vector[] columns, int count, long[] into, int depth) {
-        long rejected = branch.ifTrue() == Outcome.FALSE ? 1 : 0;
-        evaluate(rejected == 1 ? branch.ifFalse() : branch.ifTrue(), columns, count, into, depth);
         long[] holds = buffer(2 * depth, count);
-        if (test(branch.test(), columns, count, holds)) {
-            reject(holds, rejected, into, count);
+        boolean isKnown = test(branch.test(), columns, count, marks, holds);
+        if (branch.ifTrue() == Outcome.FALSE || branch.ifFalse() == Outcome.FALSE) {
+            boolean rejectsIfTrue = branch.ifTrue() == Outcome.FALSE;
+            if (isKnown) {
+                reject(holds, rejectsIfTrue ? 1 : 0, marks, count);
+            }
+            evaluate(rejectsIfTrue ? branch.ifFalse() : branch.ifTrue(), columns, count, marks, depth);
+            return;
         }
+        long[] ifFalse = buffer(2 * depth + 1, count);
+        System.arraycopy(marks, 0, ifFalse, 0, count);
+        if (isKnown) { // an unknown test admits both sides
+            reject(holds, 0, marks, count);
+            reject(holds, 1, ifFalse, count);
+        }
+        evaluate(branch.ifTrue(), columns, count, marks, depth + 1);
+        evaluate(branch.ifFalse(), columns, count, ifFalse, depth + 1);
+        admit(ifFalse, marks, count);
     }
 
     /** Follows the null tests of columns that have no null. */
@@ -176,9 +195,9 @@ final class VectorizedFilter implements Prefilter.Marker {
         return node;
     }
 
-    private boolean test(Test test, Vector[] columns, int count, long[] into) {
+    private boolean test(Test test, Vector[] columns, int count, long[] needed, long[] into) {
         Kernel kernel = kernels.get(test);
-        boolean isEvaluated = kernel != null && kernel.test(columns, count, into);
+        boolean isEvaluated = kernel != null && kernel.test(columns, count, needed, into);
         isExact &= isEvaluated;
         return isEvaluated;
     }
@@ -202,9 +221,9 @@ final class VectorizedFilter implements Prefilter.Marker {
         }
     }
 
-    private static void choose(long[] holds, long[] ifTrue, long[] ifFalse, int count) {
+    private static void admit(long[] more, long[] marks, int count) {
         for (int row = 0; row < count; row++) {
-            ifTrue[row] = (holds[row] & ifTrue[row]) | (~holds[row] & ifFalse[row]);
+            marks[row] |= more[row];
         }
     }
 }
