@@ -2,6 +2,7 @@ package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
+import java.io.IOException;
 
 /**
  * The format of batches in shuffle files, spills and serialised caches. Words are stored as distances from the smallest, in
@@ -35,6 +36,14 @@ public final class BatchSerde {
     @SuppressWarnings("UnusedVariable") // written so that the JIT does not drop the loads that prefetch
     private int prefetched;
 
+    /** The columns of several blocks, ordered by column and then by block, and the offset at which each starts. */
+    private final ByteWriter columns = new ByteWriter(0);
+
+    private int[] columnStarts = {};
+
+    /** Whether the dictionary of the current column has been prefetched as a whole. */
+    private boolean isCached;
+
     private long least;
     private long most;
 
@@ -45,12 +54,74 @@ public final class BatchSerde {
     public void serialize(Batch rows, int[] positions, int from, int to, ByteWriter out) {
         out.writeVarInt(to - from);
         if (to - from >= MIN_COLUMNAR_ROWS) {
-            write(rows, positions, from, to, out);
+            for (int column = 0; column < rows.columns(); column++) {
+                writeColumn(rows, column, positions, from, to, out);
+            }
+            out.writeLong(0);
         } else {
             for (int i = from; i < to; i++) {
                 rows.write(positions[i], out);
             }
         }
+    }
+
+    /** Receives the serialised batch with an index. The bytes are valid until it returns. */
+    @FunctionalInterface
+    interface BlockTarget {
+        void write(int block, ByteWriter serialized) throws IOException;
+    }
+
+    /**
+     * Gives the same results as {@link #serialize} for each of the blocks from {@code first} up to {@code end}. It writes one column
+     * of all blocks before the next, so that the column stays in the CPU cache while its rows are gathered.
+     *
+     * @param bounds the index in {@code positions} at which each block starts, followed by the end of the last
+     */
+    void serializeAll(Batch rows, int[] positions, int[] bounds, int first, int end, ByteWriter out, BlockTarget target)
+            throws IOException {
+        int columnar = end - first > 1 ? writeColumns(rows, positions, bounds, first, end) : 0;
+        int next = 0;
+        for (int block = first; block < end; block++) {
+            out.reset();
+            if (columnar == 0 || !isColumnar(bounds, block)) {
+                serialize(rows, positions, bounds[block], bounds[block + 1], out);
+            } else {
+                out.writeVarInt(bounds[block + 1] - bounds[block]);
+                for (int column = 0, at = next++; column < rows.columns(); column++, at += columnar) {
+                    out.writeBytes(columns.array(), columnStarts[at], columnStarts[at + 1] - columnStarts[at]);
+                }
+                out.writeLong(0);
+            }
+            target.write(block, out);
+        }
+    }
+
+    private static boolean isColumnar(int[] bounds, int block) {
+        return bounds[block + 1] - bounds[block] >= MIN_COLUMNAR_ROWS;
+    }
+
+    /** Fills {@link #columns} for the blocks that are not stored row by row, and returns their number. */
+    private int writeColumns(Batch rows, int[] positions, int[] bounds, int first, int end) {
+        int columnar = 0;
+        for (int block = first; block < end; block++) {
+            columnar += isColumnar(bounds, block) ? 1 : 0;
+        }
+        if (columnStarts.length <= columnar * rows.columns()) {
+            columnStarts = new int[columnar * rows.columns() + 1];
+        }
+        columns.reset();
+        int written = 0;
+        for (int column = 0; column < rows.columns(); column++) {
+            isCached = rows.column(column).prefetchAll(rows.size());
+            for (int block = first; block < end; block++) {
+                if (isColumnar(bounds, block)) {
+                    writeColumn(rows, column, positions, bounds[block], bounds[block + 1], columns);
+                    columnStarts[++written] = columns.position();
+                }
+            }
+        }
+        isCached = false;
+        return columnar;
     }
 
     /** Replaces the rows of a batch with the one batch that a buffer holds. */
@@ -85,17 +156,14 @@ public final class BatchSerde {
         }
     }
 
-    private void write(Batch rows, int[] positions, int from, int to, ByteWriter out) {
-        for (int column = 0; column < rows.columns(); column++) {
-            picked.pick(rows.column(column), positions, from, to);
-            int count = picked.isConstant() ? 1 : to - from;
-            long[] words = picked.words(count);
-            int entries = rows.isEncoded(column) ? writeValues(picked.dictionary(), words, count, out) : 0;
-            if (entries < to - from) {
-                writeNumbers(words, count, out);
-            }
+    private void writeColumn(Batch rows, int column, int[] positions, int from, int to, ByteWriter out) {
+        picked.pick(rows.column(column), positions, from, to);
+        int count = picked.isConstant() ? 1 : to - from;
+        long[] words = picked.words(count);
+        int entries = rows.isEncoded(column) ? writeValues(picked.dictionary(), words, count, out) : 0;
+        if (entries < to - from) {
+            writeNumbers(words, count, out);
         }
-        out.writeLong(0);
     }
 
     /**
@@ -160,10 +228,10 @@ public final class BatchSerde {
         int at = start;
         for (int from = 0; from < values; from += Dictionary.PREFETCHED) {
             int to = Math.min(values, from + Dictionary.PREFETCHED);
-            if (dictionary.length() > MAX_CACHED_BYTES) {
+            if (!isCached && dictionary.length() > MAX_CACHED_BYTES) {
                 prefetched = dictionary.prefetch(used, from, to);
             }
-            at = dictionary.copy(used, from, to, into, at);
+            at = dictionary.append(used, from, to, into, at);
         }
     }
 

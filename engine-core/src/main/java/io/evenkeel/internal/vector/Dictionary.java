@@ -35,11 +35,16 @@ public final class Dictionary {
     /** The dictionary of a vector that holds numbers, or only nulls. Nothing is ever added to it. */
     static final Dictionary EMPTY = new Dictionary(null, 0, 0, 0);
 
+    static final int CACHE_LINE_BYTES = 64;
+
     /** Values are prefetched in groups of this size, which stay in the first-level cache until they are copied. */
     static final int PREFETCHED = 64;
 
     /** A dictionary with more entries, such as that of a join's build side, is not expected to be in the CPU cache. */
     private static final int CACHED_ENTRIES = 1 << 14;
+
+    /** The most bytes that {@link #append} copies for a shorter entry. */
+    private static final int MAX_COPY_WIDTH = 96;
 
     /** The estimated size of an entry's object, in addition to the length of its encoding. */
     private static final int OBJECT_BYTES = 48;
@@ -176,7 +181,7 @@ public final class Dictionary {
     /** Copies an encoded entry of another dictionary, and returns its id here. */
     public int add(Dictionary other, int id) {
         int start = reserve(other.length(id));
-        return endEntry(other.copy(id, bytes, start));
+        return endEntry(other.append(id, bytes, start));
     }
 
     /** Adds a value without encoding it, and returns its id. */
@@ -298,10 +303,9 @@ public final class Dictionary {
             int length = lengths[i];
             ids[at + i] = length < 0 ? 0 : id;
             if (length >= 0) {
-                System.arraycopy(source, starts[i], bytes, end, length);
-                end += length;
-                offsets[++id] = end;
                 max = Math.max(max, length);
+                end = copyWide(source, starts[i], length, max, bytes, end);
+                offsets[++id] = end;
             }
         }
         longest = max;
@@ -498,30 +502,35 @@ public final class Dictionary {
                         : Arrays.equals(bytes, offsets[id], offsets[id + 1], other, offset, offset + length));
     }
 
-    /** Returns whether two overlapping words cover an entry, which is cheaper than a call. */
-    private static boolean isTwoWords(int length) {
-        return length >= Long.BYTES && length <= 2 * Long.BYTES;
-    }
-
     /** Copies the bytes of an entry, and returns the offset after them. */
     public int copy(int id, byte[] target, int offset) {
-        int length = length(id);
-        if (isTwoWords(length)) {
-            Words.set(target, offset, Words.get(bytes, offsets[id]));
-            Words.set(target, offset + length - Long.BYTES, Words.get(bytes, offsets[id + 1] - Long.BYTES));
-        } else {
-            System.arraycopy(bytes, offsets[id], target, offset, length);
-        }
-        return offset + length;
+        System.arraycopy(bytes, offsets[id], target, offset, length(id));
+        return offset + length(id);
     }
 
-    /** Copies the entries with {@code ids[from..to)} one after the other, and returns the offset after them. */
-    int copy(long[] ids, int from, int to, byte[] target, int offset) {
+    /** Works like {@link #copy}, but faster. It may overwrite the rest of the target. */
+    public int append(int id, byte[] target, int offset) {
+        return copyWide(bytes, offsets[id], length(id), longest, target, offset);
+    }
+
+    /** Appends the entries with {@code ids[from..to)} one after the other, and returns the offset after them. */
+    int append(long[] ids, int from, int to, byte[] target, int offset) {
         int at = offset;
         for (int i = from; i < to; i++) {
-            at = copy((int) ids[i], target, at);
+            at = append((int) ids[i], target, at);
         }
         return at;
+    }
+
+    /**
+     * Copies as many bytes as the longest value has, and leaves the excess for the next value to overwrite. A copy branches on its
+     * length, which the CPU cannot predict if that varies.
+     */
+    private static int copyWide(byte[] source, int start, int length, int longest, byte[] target, int offset) {
+        int width = Math.max(length, (Math.min(longest, MAX_COPY_WIDTH) + 15) & -16);
+        boolean fits = width <= source.length - start && width <= target.length - offset;
+        System.arraycopy(source, start, target, offset, fits ? width : length);
+        return offset + length;
     }
 
     /** Loads an entry into the CPU cache, as {@link HashSlots#fetch} does. The result is meaningless. */
@@ -534,6 +543,18 @@ public final class Dictionary {
         int sum = 0;
         for (int i = from; i < to; i++) {
             sum += prefetch((int) ids[i]);
+        }
+        return sum;
+    }
+
+    /** Prefetches all encoded entries, in order. */
+    int prefetchAll() {
+        int sum = 0;
+        for (int id = 0; id < size; id += CACHE_LINE_BYTES / Integer.BYTES) {
+            sum += offsets[id];
+        }
+        for (int line = 0; line < length() / CACHE_LINE_BYTES; line++) {
+            sum += bytes[line * CACHE_LINE_BYTES];
         }
         return sum;
     }

@@ -32,6 +32,11 @@ public final class PartitionBuffer {
     private int[] partitionsOfRows = {};
     private int[] order = {};
 
+    /** The index in {@link #order} at which each block starts, followed by the end of the last. */
+    private int[] bounds = {};
+
+    private int[] partitionsOfBlocks = {};
+
     /** Creates a buffer that flushes itself when it takes {@code maxBytes}, or has almost a full batch per partition. */
     public PartitionBuffer(RowType rowType, int partitions, long maxBytes, Target target) {
         this.buffered = new Batch(rowType);
@@ -44,7 +49,7 @@ public final class PartitionBuffer {
     public void add(Batch rows, int[] rowPartitions) throws IOException {
         if (buffered.size() == 0 && !gainsFromBuffering(rows)) {
             order = order.length < rows.size() ? new int[rows.size()] : order;
-            emit(rows, rowPartitions);
+            emit(rows, rowPartitions, 0);
             return;
         }
         int size = buffered.size() + rows.size();
@@ -79,21 +84,57 @@ public final class PartitionBuffer {
     /** Emits all buffered rows. */
     public void flush() throws IOException {
         if (buffered.size() > 0) {
-            emit(buffered, partitionsOfRows);
+            emit(buffered, partitionsOfRows, bytes());
             buffered.recycle();
         }
     }
 
-    private void emit(Batch rows, int[] rowPartitions) throws IOException {
+    /**
+     * Serialises the rows as blocks of one partition each.
+     *
+     * @param maxBytesAtATime limits the blocks that are serialised together; a dictionary entry may be repeated in each of them
+     */
+    private void emit(Batch rows, int[] rowPartitions, long maxBytesAtATime) throws IOException {
         int[] starts = CountingSort.order(rowPartitions, rows.size(), partitions, order);
-        int maxRows = rows.rowsAtATime();
+        int blocks = cut(starts, rows.rowsAtATime());
+        long rowsAtATime = maxBytesAtATime / maxRowBytes(rows);
+        BatchSerde.BlockTarget writer =
+                (block, bytes) -> target.write(partitionsOfBlocks[block], bytes, bounds[block + 1] - bounds[block]);
+        for (int first = 0, end; first < blocks; first = end) {
+            end = first + 1;
+            while (end < blocks && bounds[end + 1] - bounds[first] <= rowsAtATime) {
+                end++;
+            }
+            serde.serializeAll(rows, order, bounds, first, end, serialized, writer);
+        }
+    }
+
+    /** Divides the ordered rows of the partitions into blocks, and returns their number. */
+    private int cut(int[] starts, int maxRows) {
+        int rows = starts[partitions] - starts[0];
+        int most = Math.min(rows, partitions + rows / maxRows);
+        if (bounds.length <= most) {
+            bounds = new int[most + 1];
+            partitionsOfBlocks = new int[most];
+        }
+        int blocks = 0;
         for (int partition = 0; partition < partitions; partition++) {
             for (int from = starts[partition]; from < starts[partition + 1]; from += maxRows) {
-                int to = Math.min(starts[partition + 1], from + maxRows);
-                serialized.reset();
-                serde.serialize(rows, order, from, to, serialized);
-                target.write(partition, serialized, to - from);
+                partitionsOfBlocks[blocks] = partition;
+                bounds[blocks++] = from;
             }
         }
+        bounds[blocks] = starts[partitions];
+        return blocks;
+    }
+
+    /** Returns about the most bytes that a serialised row takes. */
+    private static long maxRowBytes(Batch rows) {
+        long bytes = 1;
+        for (int index = 0; index < rows.columns(); index++) {
+            Vector column = rows.column(index);
+            bytes += (column.isConstant() ? 1 : Long.BYTES) + column.longestValue();
+        }
+        return bytes;
     }
 }

@@ -136,7 +136,7 @@ public final class StoredValues {
             used = 0;
         }
         int offset = used;
-        used = source.copy(id, pages[current], offset);
+        used = source.append(id, pages[current], offset);
         return word(current, offset, length);
     }
 

@@ -122,6 +122,21 @@ public final class Vector {
         }
     }
 
+    /**
+     * Reads the first rows in order, which loads them into the CPU cache faster than the scattered reads that follow would. Returns
+     * whether it has loaded the dictionary too.
+     */
+    boolean prefetchAll(int rows) {
+        preload();
+        long[] all = words;
+        long sum = 0;
+        for (int row = 0; row < (rows & mask); row += Dictionary.CACHE_LINE_BYTES / Long.BYTES) {
+            sum += all[row];
+        }
+        prefetched = (int) sum + (ownsDictionary ? dictionary.prefetchAll() : 0);
+        return ownsDictionary;
+    }
+
     /** Loads the values of some rows into the CPU cache, so that their misses overlap. Returns false if there is no need. */
     public boolean prefetchValues(int from, int to) {
         if (loader != null || mask == 0 || !dictionary.exceedsCache()) {

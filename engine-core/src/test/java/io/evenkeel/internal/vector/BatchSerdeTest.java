@@ -11,6 +11,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -87,6 +88,60 @@ final class BatchSerdeTest {
             expected.remove(PartitionBuffer.NOWHERE);
             assertThat(actual).isEqualTo(expected);
         });
+    }
+
+    @Test
+    void blocksThatAreSerialisedTogetherEqualThoseSerialisedAlone() {
+        RowType rowType = RowType.of(codecs.forValue(row(0)));
+        BatchSerde together = new BatchSerde();
+        Seeds.each("BatchSerdeTest.together", 40, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            Batch rows = new Batch(rowType);
+            int different = 1 << random.nextInt(10);
+            random.longs(500, 0, different).forEach(number -> rows.add(row(number), new ByteWriter(0)));
+            rows.settle();
+            int[] positions = random.ints(500, 0, 500).toArray();
+            // Some blocks are too short for columns.
+            int[] bounds = random.ints(20, 0, 501).distinct().sorted().toArray();
+            int first = random.nextInt(3);
+            List<byte[]> blocks = new ArrayList<>();
+
+            together.serializeAll(
+                    rows, positions, bounds, first, bounds.length - 1, new ByteWriter(0), (block, bytes) -> {
+                        assertThat(block).isEqualTo(first + blocks.size());
+                        blocks.add(bytes.toByteArray());
+                    });
+
+            assertThat(blocks).hasSize(bounds.length - 1 - first);
+            for (int block = first; block < bounds.length - 1; block++) {
+                ByteWriter alone = new ByteWriter(0);
+                new BatchSerde().serialize(rows, positions, bounds[block], bounds[block + 1], alone);
+                assertThat(blocks.get(block - first)).isEqualTo(alone.toByteArray());
+            }
+        });
+    }
+
+    @Test
+    void aLongValueThatEveryPartitionRepeatsIsNotSerialisedForAllAtOnce() throws IOException {
+        int partitions = 4_000; // together their blocks would not fit into the heap of the test
+        BatchBuilder builder = BatchBuilder.ofValues(codecs);
+        builder.add("x".repeat(200_000));
+        builder.add("y");
+        Batch values = builder.build();
+        int rowsEach = 2 * BatchSerde.MIN_COLUMNAR_ROWS;
+        int[] received = new int[partitions];
+        PartitionBuffer buffer = new PartitionBuffer(
+                values.rowType(), partitions, 1L << 40, (partition, block, rows) -> received[partition] += rows);
+        int[] everyPartition = IntStream.range(0, partitions).toArray();
+
+        for (int round = 0; round < rowsEach; round++) {
+            int[] positions = new int[partitions];
+            Arrays.fill(positions, round % 2);
+            buffer.add(values.picked(positions, partitions), everyPartition);
+        }
+        buffer.flush();
+
+        assertThat(received).containsOnly(rowsEach);
     }
 
     private static List<Object> read(RowType rowType, ByteWriter block, int count, int from, int to) {

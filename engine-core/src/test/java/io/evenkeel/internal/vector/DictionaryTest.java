@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +77,28 @@ class DictionaryTest {
         assertThat(strings.value(strings.addObject(other))).isSameAs(other);
         assertThat(strings.isEncodedBy(STRINGS)).isFalse();
         assertThat(strings.value(1)).isEqualTo("encoded");
+    }
+
+    @Test
+    void appendingLeavesEarlierBytesAloneAndStaysWithinBothArrays() {
+        Seeds.each("DictionaryTest.append", 50, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            int longest = 1 << random.nextInt(9);
+            List<String> strings = random.ints(30, 0, longest + 1)
+                    .mapToObj(length -> Character.toString('a' + length % 26).repeat(length))
+                    .toList();
+            Dictionary source = Dictionary.flat(STRINGS, 0, 0);
+            strings.forEach(source::add);
+            source.seal(false);
+            byte[] target = new byte[source.length()];
+
+            int end = 0;
+            for (int id = 1; id <= strings.size(); id++) {
+                end = source.append(id, target, end);
+            }
+
+            assertThat(new String(target, 0, end, StandardCharsets.UTF_8)).isEqualTo(String.join("", strings));
+        });
     }
 
     @Test

@@ -114,7 +114,7 @@ final class BinaryEncoder extends ValueEncoder {
         for (int i = 0; i < size; i++) {
             INT.set(page, at, strings.length((int) ids[i]));
             values[count + i] = at + Integer.BYTES;
-            at = strings.copy((int) ids[i], page, at + Integer.BYTES);
+            at = strings.append((int) ids[i], page, at + Integer.BYTES);
         }
     }
 

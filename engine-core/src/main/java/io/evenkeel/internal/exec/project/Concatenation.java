@@ -58,7 +58,7 @@ final class Concatenation implements ColumnFunction {
         int end = 0;
         for (int i = 0; i < strings.length; i++) {
             int start = end;
-            end = strings[i].copy((int) ids[i][row], joined, start);
+            end = strings[i].append((int) ids[i][row], joined, start);
             // A low surrogate may complete a pair, which has another encoding than its halves.
             NotVectorizableException.unless(
                     end == start || joined[start] != (byte) 0xED || joined[start + 1] < (byte) 0xB0);
