@@ -153,7 +153,7 @@ final class PackageTable {
         "scheduler.spark: optimizer scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
                 + " shuffle.read file format.file storage.store exec.aggregate shuffle.format shuffle cache storage memory codec config event stats "
                 + BASE,
-        "launcher: intrinsic command event.log event config " + BASE,
+        "launcher: memory intrinsic command event.log event config " + BASE,
         "rpc: " + BASE,
         "scheduler.process: straggler rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
                 + " broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.read shuffle cache storage memory codec config"

@@ -16,6 +16,7 @@ public final class ApplicationSettingGroup implements SettingGroup {
                 ApplicationSettings.MASTER,
                 ApplicationSettings.NAME,
                 ApplicationSettings.DEFAULT_PARALLELISM,
-                ApplicationSettings.INTRINSICS);
+                ApplicationSettings.INTRINSICS,
+                ApplicationSettings.EARLY_FULL_GC);
     }
 }

@@ -46,6 +46,12 @@ public record ApplicationSettings(String name, JobMaster master, int defaultPara
             "Whether the launcher adds fast paths to the program's calls of String.format, String.split, the parsers of"
                     + " dates and similar methods of the JDK. It is read before the program starts.");
 
+    public static final Setting<Boolean> EARLY_FULL_GC = Setting.flag(
+            "evenkeel.app.earlyFullGc",
+            true,
+            "Whether the launcher and executor processes run a full garbage collection instead of letting garbage grow the"
+                    + " heap. It applies to the parallel collector, and is read before the program starts.");
+
     public static ApplicationSettings from(Configuration configuration) {
         return new ApplicationSettings(
                 configuration.get(NAME), configuration.get(MASTER), configuration.get(DEFAULT_PARALLELISM));

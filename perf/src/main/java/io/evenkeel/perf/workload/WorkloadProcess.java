@@ -1,7 +1,9 @@
 package io.evenkeel.perf.workload;
 
+import io.evenkeel.config.Configuration;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
+import io.evenkeel.internal.memory.EarlyFullGc;
 import io.evenkeel.stats.TaskMetrics;
 import java.nio.file.Path;
 
@@ -24,6 +26,7 @@ public final class WorkloadProcess {
     public static void main(String[] arguments) throws Exception {
         RunRequest request =
                 new RunRequest(arguments[0], arguments[1], Double.parseDouble(arguments[2]), Path.of(arguments[3]));
+        EarlyFullGc.start(Configuration.empty()); // as the launcher does
         System.out.println(measure(request).toJson());
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.event.ConsoleSettings;
+import io.evenkeel.internal.memory.EarlyFullGc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,7 +97,7 @@ final class ProgramRun {
         if (!idle.isEmpty()) {
             environment.tell("no effect on an example: " + idle);
         }
-        return run("evenkeel example " + name + " " + example.usage(), () -> {
+        return run(resolved, "evenkeel example " + name + " " + example.usage(), () -> {
             example.run(arguments, environment.out());
         });
     }
@@ -123,7 +124,7 @@ final class ProgramRun {
                     + classPath.places().stream().map(Path::toString).collect(Collectors.joining(", ")));
         }
         String[] arguments = arguments().toArray(String[]::new);
-        return run(application.mainClassName() + " [ARGUMENTS]", () -> application.run(arguments));
+        return run(resolved, application.mainClassName() + " [ARGUMENTS]", () -> application.run(arguments));
     }
 
     /** Hands the settings over to the program, by way of system properties, and prints notices. */
@@ -185,8 +186,9 @@ final class ProgramRun {
         }
     }
 
-    private ExitCode run(String usage, Program program) {
-        try {
+    private ExitCode run(ResolvedConfiguration resolved, String usage, Program program) {
+        EarlyFullGc collector = EarlyFullGc.start(resolved.configuration());
+        try (collector) {
             program.run();
             return ExitCode.DONE;
         } catch (LaunchException e) {

@@ -64,6 +64,24 @@ final class ApplicationJarTest {
         assertThat(System.getProperty(ANSWER)).isEqualTo(areOn + " true true");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theHeapIsWatchedWhileTheProgramRunsUnlessThatIsOff(boolean isOn) throws IOException, InterruptedException {
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().equals("evenkeel-early-gc")) {
+                thread.join(); // that of an earlier program has been told to end
+            }
+        }
+        Path jar = program("app.Main", """
+                        answer("" + Thread.getAllStackTraces().keySet().stream()
+                                .anyMatch(thread -> thread.getName().equals("evenkeel-early-gc")));""").mainClass("app.Main").pack("app.jar");
+
+        assertThat(launcher.run("submit", "--conf", "evenkeel.app.earlyFullGc=" + isOn, jar.toString()))
+                .isZero();
+
+        assertThat(System.getProperty(ANSWER)).isEqualTo(String.valueOf(isOn));
+    }
+
     @Test
     void theFlagNamesAnotherMainClassThatNeedNotBePublic() throws IOException {
         Path jar = program("app.Main", "answer(\"main\");")

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.ExecutorKeys;
 import io.evenkeel.internal.event.PlainLogging;
+import io.evenkeel.internal.memory.EarlyFullGc;
 import io.evenkeel.internal.rpc.EndpointRef;
 import io.evenkeel.internal.rpc.Peer;
 import io.evenkeel.internal.rpc.RpcEnvironment;
@@ -76,6 +77,7 @@ public final class ExecutorProcess {
         ClassLoader loader = start.program() == null ? engine : start.program().loader(engine);
         Thread.currentThread().setContextClassLoader(loader);
         Configuration configuration = Configuration.of(start.settings());
+        EarlyFullGc.start(configuration); // ends with the process
         RpcEnvironment environment = new RpcEnvironment(
                 new Peer(ExecutorProtocol.EXECUTOR, start.executor()),
                 new Secret(start.secret()),
