@@ -59,13 +59,15 @@ public final class EarlyFullGc implements AutoCloseable {
     }
 
     private void watch() {
-        try {
-            while (true) {
+        while (true) {
+            try {
                 Thread.sleep(POLL_MILLIS);
                 check();
+            } catch (OutOfMemoryError e) {
+                // the task that has filled the heap reports it
+            } catch (InterruptedException closed) {
+                return;
             }
-        } catch (InterruptedException | OutOfMemoryError e) {
-            // closed, or the heap is full and cannot grow any more
         }
     }
 

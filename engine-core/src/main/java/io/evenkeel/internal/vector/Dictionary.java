@@ -553,7 +553,7 @@ public final class Dictionary {
         for (int id = 0; id < size; id += CACHE_LINE_BYTES / Integer.BYTES) {
             sum += offsets[id];
         }
-        for (int line = 0; line < length() / CACHE_LINE_BYTES; line++) {
+        for (int line = 0; !hasUnencoded && line < length() / CACHE_LINE_BYTES; line++) {
             sum += bytes[line * CACHE_LINE_BYTES];
         }
         return sum;

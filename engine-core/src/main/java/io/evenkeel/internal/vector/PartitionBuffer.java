@@ -17,6 +17,9 @@ public final class PartitionBuffer {
     /** From this average length on, the headers of blocks cost less than a copy of their rows into the buffer. */
     private static final int MIN_BLOCK_ROWS = 128;
 
+    /** The blocks that are serialised together are not accounted for, so they may take no more than the words of one batch. */
+    private static final long MAX_BYTES_AT_A_TIME = 2L * Batch.MAX_BYTES;
+
     /** Receives serialised batches. The bytes are valid until it returns. */
     @FunctionalInterface
     public interface Target {
@@ -84,7 +87,7 @@ public final class PartitionBuffer {
     /** Emits all buffered rows. */
     public void flush() throws IOException {
         if (buffered.size() > 0) {
-            emit(buffered, partitionsOfRows, bytes());
+            emit(buffered, partitionsOfRows, Math.min(bytes(), MAX_BYTES_AT_A_TIME));
             buffered.recycle();
         }
     }
