@@ -84,6 +84,7 @@ class EarlyFullGcTest {
         List<byte[]> tables = new ArrayList<>(List.of(new byte[64 << 20]));
         real.collect();
         long withTable = real.oldBytes();
+        assertThat(withTable).isGreaterThan(tables.get(0).length);
 
         tables.clear();
         real.collect();
