@@ -60,6 +60,7 @@ final class CookbookTest {
         ranks.map(r -> r.node() + ":" + Math.round(r.rank() * 10_000)) = [1:2775, 2:3859, 3:4780, 4:1500]
         weights.map(w -> w.document() + w.term() + Math.round(w.weight() * 1_000)) = [cupgreen0, teagreen0, teahot693]
         triangles = [Wedge[apex=1, one=2, other=3]]
+        contacts = [Contact[email=ann@example.com, spend=12.50], Contact[email=bob@example.com, spend=null]]
         """;
 
     @Test
@@ -74,7 +75,7 @@ final class CookbookTest {
                     .formatted(parts[0], order));
             expected.add(parts[1].replace(" in order", ""));
         }
-        assertThat(expected).hasSize(38).hasSize(blocks.size() - 1);
+        assertThat(expected).hasSize(39).hasSize(blocks.size() - 1);
         PageProgram program =
                 new PageProgram(blocks.stream().map(PageProgram::text).collect(Collectors.joining()));
         assertThat(program.run(directory, "", "", prints + "session.close();").lines())
