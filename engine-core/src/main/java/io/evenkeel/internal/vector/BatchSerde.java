@@ -110,9 +110,11 @@ public final class BatchSerde {
             columnStarts = new int[columnar * rows.columns() + 1];
         }
         columns.reset();
+        // Blocks with few of the rows touch only some of their cache lines.
+        boolean readsMost = columnar > 0 && bounds[end] - bounds[first] >= rows.size() / 4;
         int written = 0;
         for (int column = 0; column < rows.columns(); column++) {
-            isCached = rows.column(column).prefetchAll(rows.size());
+            isCached = readsMost && rows.column(column).prefetchAll(rows.size());
             for (int block = first; block < end; block++) {
                 if (isColumnar(bounds, block)) {
                     writeColumn(rows, column, positions, bounds[block], bounds[block + 1], columns);
