@@ -280,7 +280,6 @@ record ScalaAdvice(
                         "a row for which a service is asked",
                         RemedyKind.LOOK_INSIDE,
                         """
-                        import scala.sys.process._
                         def askService(): Long = Work.slowly(1L, 6000000000L)
                         def all(): Long = sc.parallelize(0L until 64L, 64)
                           .map(n => if (n == 40L) askService() else Work.slowly(n, 200000000L)).count()
@@ -292,7 +291,10 @@ record ScalaAdvice(
                         val job = new Thread(() => scala.util.Try(all()))
                         job.start()
                         Work.pause(3000000000L)
-                        val said = ("$").!!
+                        // This JVM is paused while it writes its dump, so it could not drain a pipe.
+                        val dump = java.nio.file.Path.of(directory, "threads.txt")
+                        new ProcessBuilder(("$").split(" "): _*).redirectOutput(dump.toFile).start().waitFor()
+                        val said = java.nio.file.Files.readString(dump)
                         sc.cancelAllJobs()
                         job.join()
                         require(said.contains("askService"), said)
