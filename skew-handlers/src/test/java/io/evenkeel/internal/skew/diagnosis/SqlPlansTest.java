@@ -109,6 +109,40 @@ class SqlPlansTest {
                 .doesNotContain("shuffle.partitions");
     }
 
+    /** The functions are those of the aggregations after the join, the first one first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        partial_sum(v)                          | false | false
+        partial_sum(v); sum(v); partial_max(s)  | true  | false
+        sum(v); partial_max(s)                  | true  | true
+        """)
+    void aSplitJoinKeepsAPartialAggregationBeforeTheAddedShuffle(
+            String functions, boolean isForced, boolean isCombined) {
+        PlanText plan = plan(
+                "Exchange hashpartitioning(k#1, 16), ENSURE_REQUIREMENTS",
+                PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], Inner"));
+        for (String function : functions.split("; ", -1)) {
+            plan = PlanText.of("HashAggregate", "HashAggregate(keys=[k#1], functions=[" + function + "])", plan);
+        }
+        LogBuilder log = new LogBuilder("join").executor("1", "host1", 8).query(0, plan, 0, 1);
+        for (int i = 0; i < 16; i++) {
+            int share = i == 5 ? 20 : 1;
+            log.task(1, i)
+                    .took(share * 5_000L)
+                    .read(share * 200_000L, (long) share << 24)
+                    .add();
+        }
+        StageVerdict stage = Verdicts.of(
+                        log.sqlStage(1, 16, 0, 100_000, "[0]", READ, CONSUMED).end(101_000))
+                .stages()
+                .get(0);
+
+        String code = stage.remedy().orElseThrow().sqlCode();
+        assertThat(code).contains("skewJoin.enabled = true");
+        assertThat(code.contains("forceOptimizeSkewedJoin = true")).isEqualTo(isForced);
+        assertThat(code.contains("combineAdjacentAggregation = false")).isEqualTo(isCombined);
+    }
+
     @Test
     void rowsThatAJoinMakesAreSkewThoughItReadsLevelData() {
         PlanText join = plan(

@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
@@ -9,6 +10,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.SortKey;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the remedy for skewed data by the operator that reads it. Immutable. */
 final class SkewAdvice {
@@ -167,10 +170,6 @@ final class SkewAdvice {
             default -> "inner";
         };
         long usual = usualKilobytes(facts);
-        String more = (usual < MIN_COALESCED_KILOBYTES
-                        ? "SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + usual + "k;\n"
-                        : "")
-                + (needsSameKey(facts.plan()) ? "SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;" : "");
         return new Advice(name, facts)
                 .with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
@@ -187,15 +186,53 @@ final class SkewAdvice {
                         "join",
                         how.equals("inner") ? "JOIN" : how.replace('_', ' ').toUpperCase(Locale.ROOT) + " JOIN")
                 .with("kb", usual)
-                .with("moreSettings", more);
+                .with("moreSettings", moreSettings(facts.plan(), usual));
+    }
+
+    /** Returns the statements that AQE needs to split the partitions of this join, besides those that every join needs. */
+    private static String moreSettings(StagePlan plan, long usualKilobytes) {
+        List<String> settings = new ArrayList<>();
+        if (usualKilobytes < MIN_COALESCED_KILOBYTES) {
+            settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + usualKilobytes + "k;");
+        }
+        if (needsSameKey(plan)) {
+            settings.add("SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;");
+        }
+        if (aggregatesInOneStep(plan)) {
+            settings.add("SET spark.sql.execution.combineAdjacentAggregation = false;");
+        }
+        return String.join("\n", settings);
     }
 
     /** Returns whether an operator after the join relies on its partitioning; AQE then leaves skewed partitions whole. */
     private static boolean needsSameKey(StagePlan plan) {
-        return plan.nodes().stream()
-                .takeWhile(node -> !node.name().contains("Join"))
-                .anyMatch(node -> node.name().contains("Window")
-                        || (node.name().contains("Aggregate") && !node.text().contains("partial_")));
+        return afterJoin(plan)
+                .anyMatch(node -> node.name().contains("Window") || (isAggregate(node) && !isPartial(node)));
+    }
+
+    /**
+     * Returns whether the first aggregation of the join's rows has no partial step, as from Spark 4.3 on if it is by the join's key.
+     * The shuffle that AQE adds after a split would then bring all rows of the hot key together again.
+     */
+    private static boolean aggregatesInOneStep(StagePlan plan) {
+        return afterJoin(plan)
+                .filter(SkewAdvice::isAggregate)
+                .reduce((later, earlier) -> earlier)
+                .filter(first -> !isPartial(first))
+                .isPresent();
+    }
+
+    /** Returns the operators that follow the join, the last one first. */
+    private static Stream<PlanNode> afterJoin(StagePlan plan) {
+        return plan.nodes().stream().takeWhile(node -> !node.name().contains("Join"));
+    }
+
+    private static boolean isAggregate(PlanNode node) {
+        return node.name().contains("Aggregate");
+    }
+
+    private static boolean isPartial(PlanNode node) {
+        return node.text().contains("partial_");
     }
 
     /** Returns the size of a typical shuffle partition, before any coalescing. */
