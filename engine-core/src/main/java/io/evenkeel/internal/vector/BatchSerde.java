@@ -23,6 +23,9 @@ public final class BatchSerde {
     /** The entries of a dictionary up to this length are in the CPU cache, and need no prefetching. */
     private static final int MAX_CACHED_BYTES = 2 * BatchBuilder.MAX_BYTES;
 
+    /** Blocks with less than one in this many of the rows touch too few cache lines to pay for prefetching whole columns. */
+    private static final int MAX_ROWS_PER_WRITTEN = 4;
+
     private final BlockDecoder decoder = new BlockDecoder();
     private final Vector picked = new Vector();
     private final Vector lengths = new Vector();
@@ -110,11 +113,10 @@ public final class BatchSerde {
             columnStarts = new int[columnar * rows.columns() + 1];
         }
         columns.reset();
-        // Blocks with few of the rows touch only some of their cache lines.
-        boolean readsMost = columnar > 0 && bounds[end] - bounds[first] >= rows.size() / 4;
+        boolean prefetches = columnar > 0 && bounds[end] - bounds[first] >= rows.size() / MAX_ROWS_PER_WRITTEN;
         int written = 0;
         for (int column = 0; column < rows.columns(); column++) {
-            isCached = readsMost && rows.column(column).prefetchAll(rows.size());
+            isCached = prefetches && rows.column(column).prefetchAll(rows.size());
             for (int block = first; block < end; block++) {
                 if (isColumnar(bounds, block)) {
                     writeColumn(rows, column, positions, bounds[block], bounds[block + 1], columns);
