@@ -51,11 +51,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- A Java port of dsdgen. -->
+    <!-- A Java port of dsdgen. Later releases do not run on JDK 17, on which the tests of this module run Spark. -->
     <dependency>
       <groupId>io.trino.tpcds</groupId>
       <artifactId>tpcds</artifactId>
-      <version>1.7</version>
+      <version>1.4</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
