@@ -16,8 +16,12 @@ final class LogBuilder {
     private String storage = "";
 
     LogBuilder(String name) {
+        this(name, "4.2.0");
+    }
+
+    LogBuilder(String name, String sparkVersion) {
         this.name = name;
-        lines.add("{\"Event\":\"SparkListenerLogStart\",\"Spark Version\":\"4.2.0\"}");
+        lines.add("{\"Event\":\"SparkListenerLogStart\",\"Spark Version\":\"" + sparkVersion + "\"}");
         lines.add("{\"Event\":\"SparkListenerApplicationStart\",\"App Name\":\"" + name + "\",\"App ID\":\"app-" + name
                 + "\",\"Timestamp\":" + START + "}");
         lines.add("{\"Event\":\"SparkListenerEnvironmentUpdate\",\"Spark Properties\":{\"spark.master\":\"yarn\"}}");

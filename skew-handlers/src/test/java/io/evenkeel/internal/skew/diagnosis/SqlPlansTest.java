@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
+import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
@@ -109,38 +110,75 @@ class SqlPlansTest {
                 .doesNotContain("shuffle.partitions");
     }
 
-    /** The functions are those of the aggregations after the join, the first one first. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        partial_sum(v)                          | false | false
-        partial_sum(v); sum(v); partial_max(s)  | true  | false
-        sum(v); partial_max(s)                  | true  | true
-        """)
-    void aSplitJoinKeepsAPartialAggregationBeforeTheAddedShuffle(
-            String functions, boolean isForced, boolean isCombined) {
-        PlanText plan = plan(
+    private static PlanText join(String type) {
+        return plan(
                 "Exchange hashpartitioning(k#1, 16), ENSURE_REQUIREMENTS",
-                PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], Inner"));
-        for (String function : functions.split("; ", -1)) {
-            plan = PlanText.of("HashAggregate", "HashAggregate(keys=[k#1], functions=[" + function + "])", plan);
-        }
-        LogBuilder log = new LogBuilder("join").executor("1", "host1", 8).query(0, plan, 0, 1);
+                PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], " + type));
+    }
+
+    /** A typical task reads 16 MB. One has 20 times its rows, and the given size. */
+    private static Remedy remedyOfSkewed(PlanText plan, String sparkVersion, long hotMegabytes) {
+        LogBuilder log =
+                new LogBuilder("join", sparkVersion).executor("1", "host1", 8).query(0, plan, 0, 1);
         for (int i = 0; i < 16; i++) {
             int share = i == 5 ? 20 : 1;
             log.task(1, i)
                     .took(share * 5_000L)
-                    .read(share * 200_000L, (long) share << 24)
+                    .read(share * 200_000L, (i == 5 ? hotMegabytes : 16) << 20)
                     .add();
         }
-        StageVerdict stage = Verdicts.of(
+        return Verdicts.of(
                         log.sqlStage(1, 16, 0, 100_000, "[0]", READ, CONSUMED).end(101_000))
                 .stages()
-                .get(0);
+                .get(0)
+                .remedy()
+                .orElseThrow();
+    }
 
-        String code = stage.remedy().orElseThrow().sqlCode();
+    /** The functions are those of the aggregations after the join, the first one first. A shuffle may follow them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        4.3.0 | partial_sum(v)                         |                                   | false | false
+        4.3.0 | partial_sum(v); sum(v); partial_max(s) |                                   | true  | false
+        4.3.0 | sum(v); partial_max(s)                 |                                   | true  | true
+        4.3.0 | ''                                     | hashpartitioning(k#1, x#2, 16)    | false | false
+        4.3.0 | ''                                     | hashpartitioning(x#2, 16)         | true  | true
+        4.3.0 | ''                                     | rangepartitioning(k#1, x#2, 16)   | true  | true
+        4.3.0 | ''                                     |                                   | true  | true
+        3.5.1 | '; '                                   |                                   | true  | false
+        """)
+    void aSplitJoinKeepsAPartialAggregationBeforeTheAddedShuffle(
+            String version, String functions, String shuffle, boolean isForced, boolean isCombined) {
+        PlanText plan = join("Inner");
+        for (String function : functions.split("; ", -1)) {
+            plan = PlanText.of(
+                    "HashAggregate", "HashAggregate(keys=[k#1, abs(v#3) AS x#2], functions=[" + function + "])", plan);
+        }
+        if (shuffle != null) {
+            PlanText compiled = PlanText.of("WholeStageCodegen (3)", "WholeStageCodegen (3)", plan);
+            plan = PlanText.of("Exchange", "Exchange " + shuffle + ", ENSURE_REQUIREMENTS", compiled);
+        }
+
+        String code = remedyOfSkewed(plan, version, 320).sqlCode();
         assertThat(code).contains("skewJoin.enabled = true");
         assertThat(code.contains("forceOptimizeSkewedJoin = true")).isEqualTo(isForced);
         assertThat(code.contains("combineAdjacentAggregation = false")).isEqualTo(isCombined);
+    }
+
+    /** The skewed side may have only the extra bytes of the largest task, and AQE compares it alone with the threshold. */
+    @ParameterizedTest
+    @CsvSource({"999, 16384", "320, 16384", "54, 2048", "20, 1024"})
+    void theSkewThresholdIsLowerIfTheHotRowsCompressWell(long hotMegabytes, long kilobytes) {
+        assertThat(remedyOfSkewed(join("Inner"), "4.2.0", hotMegabytes).sqlCode())
+                .contains("skewedPartitionThresholdInBytes = " + kilobytes + "k;")
+                .contains("advisoryPartitionSizeInBytes = " + kilobytes + "k;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Inner, join", "LeftSemi, semiJoin", "LeftAnti, antiJoin"})
+    void theCodeForEvenkeelCallsAJoinOfItsApi(String type, String method) {
+        assertThat(remedyOfSkewed(join(type), "4.2.0", 320).engineCode())
+                .startsWith("skewed.withSkew(Skew.splitKeys())." + method + "(other)");
     }
 
     @Test

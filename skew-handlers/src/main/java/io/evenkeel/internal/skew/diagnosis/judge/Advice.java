@@ -45,7 +45,6 @@ final class Advice {
                 "hotKeys",
                 hot.map(key -> isNull || key.matches("-?\\d{1,9}") ? key : '"' + key + '"')
                         .orElse("yourHotKeys"));
-        with("operator", facts.plan().operator());
         with("hotText", hot.orElse("yourHotKey"));
         withPartitions(facts, 2 * facts.cores());
     }

@@ -2,15 +2,12 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
-import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
-import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import io.evenkeel.internal.skew.diagnosis.plan.SortKey;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -18,16 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Chooses the remedy for skewed data by the operator that reads it. Immutable. */
 final class SkewAdvice {
 
     /** A join side up to this size fits into the memory of every executor. */
     private static final long BROADCAST_BYTES = 200L << 20;
-
-    /** AQE coalesces smaller partitions unless that is disabled, which would undo a split. */
-    private static final long MIN_COALESCED_KILOBYTES = 1_024;
 
     /** The types of joins that keep their result if one side is salted or the other is broadcast. */
     private static final Set<String> REWRITTEN =
@@ -79,7 +72,8 @@ final class SkewAdvice {
                 plan.write()
                                 .filter(files -> !files.partitionColumns().isEmpty())
                                 .isPresent()
-                        ? new Advice("salt-writes", facts).with("kb", usualKilobytes(facts))
+                        ? new Advice("salt-writes", facts)
+                                .with("kb", new AqeSettings(application, facts).usualKilobytes())
                         : new Advice("repartition-evenly", facts);
             case FULL_OUTER_JOIN -> fullJoin(facts);
             case EXPLODE, SCAN, OTHER -> new Advice("find-keys", facts);
@@ -117,7 +111,8 @@ final class SkewAdvice {
     private Advice join(StageFacts facts) {
         StagePlan plan = facts.plan();
         if (facts.language() == Language.EVENKEEL) {
-            return new Advice(SPLIT_BY_ENGINE.contains(plan.operator()) ? "salted-join" : "find-keys", facts);
+            return new Advice(SPLIT_BY_ENGINE.contains(plan.operator()) ? "salted-join" : "find-keys", facts)
+                    .with("engineJoin", plan.operator());
         }
         JoinText join = JoinText.of(plan.detail());
         String type = plan.sql() ? join.type() : plan.operator().equals("join") ? "Inner" : "";
@@ -157,7 +152,7 @@ final class SkewAdvice {
     }
 
     /** Names the sides so that {@code a} is the preserved side of a left or right join, and otherwise the larger one. */
-    private static Advice join(String name, StageFacts facts, List<Long> sides) {
+    private Advice join(String name, StageFacts facts, List<Long> sides) {
         JoinText join = JoinText.of(facts.plan().detail());
         boolean swapped = join.type().equals("RightOuter")
                 || (join.type().matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
@@ -169,7 +164,13 @@ final class SkewAdvice {
             case "LeftAnti" -> "left_anti";
             default -> "inner";
         };
-        long usual = usualKilobytes(facts);
+        String engineJoin = switch (how) {
+            case "left" -> "leftOuterJoin";
+            case "left_semi" -> "semiJoin";
+            case "left_anti" -> "antiJoin";
+            default -> "join";
+        };
+        AqeSettings aqe = new AqeSettings(application, facts);
         return new Advice(name, facts)
                 .with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
@@ -185,61 +186,9 @@ final class SkewAdvice {
                 .with(
                         "join",
                         how.equals("inner") ? "JOIN" : how.replace('_', ' ').toUpperCase(Locale.ROOT) + " JOIN")
-                .with("kb", usual)
-                .with("moreSettings", moreSettings(facts.plan(), usual));
-    }
-
-    /** Returns the statements that AQE needs to split the partitions of this join, besides those that every join needs. */
-    private static String moreSettings(StagePlan plan, long usualKilobytes) {
-        List<String> settings = new ArrayList<>();
-        if (usualKilobytes < MIN_COALESCED_KILOBYTES) {
-            settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + usualKilobytes + "k;");
-        }
-        if (needsSameKey(plan)) {
-            settings.add("SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;");
-        }
-        if (aggregatesInOneStep(plan)) {
-            settings.add("SET spark.sql.execution.combineAdjacentAggregation = false;");
-        }
-        return String.join("\n", settings);
-    }
-
-    /** Returns whether an operator after the join relies on its partitioning; AQE then leaves skewed partitions whole. */
-    private static boolean needsSameKey(StagePlan plan) {
-        return afterJoin(plan)
-                .anyMatch(node -> node.name().contains("Window") || (isAggregate(node) && !isPartial(node)));
-    }
-
-    /**
-     * Returns whether the first aggregation of the join's rows has no partial step, as from Spark 4.3 on if it is by the join's key.
-     * The shuffle that AQE adds after a split would then bring all rows of the hot key together again.
-     */
-    private static boolean aggregatesInOneStep(StagePlan plan) {
-        return afterJoin(plan)
-                .filter(SkewAdvice::isAggregate)
-                .reduce((later, earlier) -> earlier)
-                .filter(first -> !isPartial(first))
-                .isPresent();
-    }
-
-    /** Returns the operators that follow the join, the last one first. */
-    private static Stream<PlanNode> afterJoin(StagePlan plan) {
-        return plan.nodes().stream().takeWhile(node -> !node.name().contains("Join"));
-    }
-
-    private static boolean isAggregate(PlanNode node) {
-        return node.name().contains("Aggregate");
-    }
-
-    private static boolean isPartial(PlanNode node) {
-        return node.text().contains("partial_");
-    }
-
-    /** Returns the size of a typical shuffle partition, before any coalescing. */
-    private static long usualKilobytes(StageFacts facts) {
-        Distribution bytes = Distribution.of(facts.tasks().bytes());
-        boolean coalesced = facts.plan().partitioning().by() == PartitionedBy.ADAPTIVE;
-        return Math.max(1, Math.round((coalesced ? bytes.sum() / (4 * facts.cores()) : bytes.median()) / 1024));
+                .with("engineJoin", engineJoin)
+                .with("kb", aqe.joinKilobytes())
+                .with("moreSettings", aqe.moreForJoin());
     }
 
     private long written(int stageId) {

@@ -1,0 +1,106 @@
+package io.evenkeel.internal.skew.diagnosis.judge;
+
+import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
+import io.evenkeel.internal.skew.diagnosis.log.SqlExecution;
+import io.evenkeel.internal.skew.diagnosis.plan.AggregateText;
+import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The settings with which Spark's adaptive query execution (AQE) splits the skewed partitions of a stage. Immutable. */
+final class AqeSettings {
+
+    /** AQE coalesces smaller partitions unless that is disabled, which would undo a split. */
+    private static final long MIN_COALESCED_KILOBYTES = 1_024;
+
+    /** The advised size also limits how AQE coalesces the other shuffles of the query. */
+    private static final int MAX_DIVISOR = 16;
+
+    /** These versions never merge the two steps of an aggregation. */
+    private static final Pattern BEFORE_4_3 = Pattern.compile("([0-3]|4\\.[0-2])\\..*");
+
+    private final ApplicationLog application;
+    private final StageFacts facts;
+
+    AqeSettings(ApplicationLog application, StageFacts facts) {
+        this.application = application;
+        this.facts = facts;
+    }
+
+    /** Returns the size of a typical shuffle partition, before any coalescing. */
+    long usualKilobytes() {
+        return kilobytes(usual(Distribution.of(facts.tasks().bytes())));
+    }
+
+    /**
+     * Returns the skew threshold and target size for a join. A task reads both sides, but AQE compares each side alone, and
+     * the rows of a hot key compress well. So the bytes that the largest task reads beyond a typical one are divided into
+     * as many parts as its extra rows would fill typical tasks, and at least two, because both sides may be skewed.
+     */
+    long joinKilobytes() {
+        Distribution bytes = Distribution.of(facts.tasks().bytes());
+        Distribution records = Distribution.of(facts.tasks().records());
+        double usual = usual(bytes);
+        double parts = Math.max(2, records.max() / Math.max(1, usual(records)) - 1);
+        return kilobytes(Math.max(usual / MAX_DIVISOR, Math.min(usual, (bytes.max() - usual) / parts)));
+    }
+
+    /** Returns the statements that this join needs, besides those that every join needs. */
+    String moreForJoin() {
+        List<String> settings = new ArrayList<>();
+        long kilobytes = joinKilobytes();
+        if (kilobytes < MIN_COALESCED_KILOBYTES) {
+            settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + kilobytes + "k;");
+        }
+        if (needsSameKey()) {
+            settings.add("SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;");
+        }
+        if (aggregatesInOneStep()) {
+            settings.add("SET spark.sql.execution.combineAdjacentAggregation = false;");
+        }
+        return String.join("\n", settings);
+    }
+
+    /** Returns whether an operator after the join relies on its partitioning; AQE then leaves skewed partitions whole. */
+    private boolean needsSameKey() {
+        return afterJoin().anyMatch(node -> node.name().contains("Window") || isFinalAggregate(node));
+    }
+
+    /**
+     * Returns whether the first aggregation of the join's rows has no partial step, as from Spark 4.3 on if it is by the join's key.
+     * The shuffle that AQE adds after a split would then bring all rows of the hot key together again.
+     */
+    private boolean aggregatesInOneStep() {
+        return !BEFORE_4_3.matcher(application.sparkVersion()).matches()
+                && afterJoin()
+                        .filter(AggregateText::isAggregate)
+                        .reduce((later, earlier) -> earlier)
+                        .filter(this::isFinalAggregate)
+                        .isPresent();
+    }
+
+    /** Returns the operators that follow the join, the last one first. */
+    private Stream<PlanNode> afterJoin() {
+        return facts.plan().nodes().stream().takeWhile(node -> !node.name().contains("Join"));
+    }
+
+    private boolean isFinalAggregate(PlanNode node) {
+        List<PlanNode> query = application
+                .sqlExecution(facts.plan().execution())
+                .map(SqlExecution::nodes)
+                .orElse(List.of());
+        return AggregateText.isAggregate(node) && !AggregateText.isPartial(node, query);
+    }
+
+    private double usual(Distribution perTask) {
+        boolean coalesced = facts.plan().partitioning().by() == PartitionedBy.ADAPTIVE;
+        return coalesced ? perTask.sum() / (4 * facts.cores()) : perTask.median();
+    }
+
+    private static long kilobytes(double bytes) {
+        return Math.max(1, Math.round(bytes / 1024));
+    }
+}
