@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on beans that hold other beans give the results of plain Java, with pruned columns and in batches. */
 @SuppressWarnings({"NullAway", "NullAway.Init"}) // the fields of beans may be null
+@Tag("scaled")
 final class NestedBeansTest {
-    private static final int SALES = 20_000;
+    private static final int SALES = Scale.of(8_000, 20_000);
     private static final int PRODUCTS = 50;
 
     @TempDir

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.record.Decimal;
+import io.evenkeel.testing.Scale;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,9 +151,10 @@ final class NestedPipelinesTest {
     }
 
     @Test
+    @Tag("scaled")
     void scannedRowsAreWrittenAsTheyAre() {
         List<Order> expected = ALL.stream().filter(order -> order.id() % 7 != 0).toList();
-        for (Dataset<Order> orders : scans) {
+        for (Dataset<Order> orders : Scale.share(scans, 2, 0)) {
             Dataset<Order> some = orders.filter(order -> order.id() % 7 != 0);
             check(FileFormat.PARQUET, some, Order.class, expected);
             check(FileFormat.PARQUET, some, Order.class, expected, "day");
@@ -207,9 +210,10 @@ final class NestedPipelinesTest {
     }
 
     @Test
+    @Tag("scaled")
     void collectedListsAreWrittenAndShuffled() {
         List<Route> expected = ALL.stream().map(NestedPipelinesTest::route).toList();
-        for (Dataset<Order> orders : scans) {
+        for (Dataset<Order> orders : Scale.share(scans, 2, 1)) {
             Dataset<Route> routes = orders.map(NestedPipelinesTest::route);
             check(FileFormat.PARQUET, routes, Route.class, expected);
             check(FileFormat.PARQUET, routes, Route.class, expected, "day");

@@ -9,6 +9,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.record.ColumnName;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +117,7 @@ class PredicateConstantsTest {
     /** Long lists are hashed, unless a constant has another type than the column. */
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
+    @Tag("scaled")
     void longListsSelectTheRowsOfAFilter(String format) {
         List<Sparse> all = IntStream.range(0, 3000)
                 .mapToObj(id -> id % 7 == 3
@@ -132,7 +135,7 @@ class PredicateConstantsTest {
             case "json" -> rows.writeJson(table()).saveRecords(Sparse.class);
             default -> ParquetFiles.write(rows, table()).saveRecords(Sparse.class);
         }
-        for (Condition thirds : List.of(
+        List<Condition> lists = List.of(
                 column("small").in(thirds(i -> i)),
                 column("small").in(thirds(i -> (long) i), 1L << 32 | 1, 65_537),
                 column("small").in(thirds(i -> i), 1.5),
@@ -140,22 +143,25 @@ class PredicateConstantsTest {
                 column("name").in(thirds(i -> "é" + i), "É1", "é1 "),
                 column("day").in(thirds(DAY::plusDays)),
                 column("day").in(thirds(i -> DAY.plusDays(i).toString())),
-                column("time").in(thirds(Instant::ofEpochMilli), Instant.ofEpochSecond(0, 1_000_001)))) {
-            for (boolean isIn : new boolean[] {true, false}) {
-                assertThat(read(format, isIn ? thirds : thirds.not(), Wrapped.class)
-                                .map(Wrapped::id)
-                                .collect())
-                        .isEqualTo(read(format, isIn ? thirds : thirds.not(), Sparse.class)
-                                .map(Sparse::id)
-                                .collect());
-                assertThat(read(format, isIn ? thirds : thirds.not(), Sparse.class)
-                                .collect())
-                        .as("%s is %s", thirds, isIn)
+                column("time").in(thirds(Instant::ofEpochMilli), Instant.ofEpochSecond(0, 1_000_001)));
+        for (int list = 0; list < lists.size(); list++) {
+            Condition thirds = lists.get(list);
+            for (boolean isIn : Scale.share(List.of(true, false), 2, list + (format.equals("json") ? 1 : 0))) {
+                Condition where = isIn ? thirds : thirds.not();
+                List<Integer> expected = all.stream()
+                        .filter(row -> row.name() != null && (row.id() % 100 % 3 == 0) == isIn)
+                        .map(Sparse::id)
+                        .toList();
+                assertThat(read(format, where, Wrapped.class).map(Wrapped::id).collect())
+                        .as("%s", where)
+                        .isEqualTo(expected);
+                assertThat(read(format, where, Sparse.class).map(Sparse::id).collect())
+                        .as("%s", where)
+                        .isEqualTo(expected);
+                assertThat(read(format, where, Sparse.class).collect())
+                        .as("%s", where)
                         .extracting(Sparse::id)
-                        .containsExactly(all.stream()
-                                .filter(row -> row.name() != null && (row.id() % 100 % 3 == 0) == isIn)
-                                .map(Sparse::id)
-                                .toArray(Integer[]::new));
+                        .isEqualTo(expected);
             }
         }
     }

@@ -33,6 +33,8 @@ final class TopNScansTest {
                     new Visit(id, RANDOM.nextInt(5_000), id % 9 == 0 ? null : "c" + RANDOM.nextInt(99), "url " + id))
             .toList();
     private static final Comparator<Visit> SLOWEST = Comparator.comparing(Visit::millis, Comparator.reverseOrder());
+    private static final List<Visit> SLOWEST_FIRST =
+            VISITS.stream().sorted(SLOWEST).toList();
 
     @TempDir
     private static Path directory;
@@ -71,7 +73,7 @@ final class TopNScansTest {
     void keepsTheFirstOfTies() {
         BiConsumer<EngineSession, Dataset<Visit>> query = (session, visits) -> assertThat(
                         visits.orderBy(descending(Visit::millis)).limit(120).collect())
-                .isEqualTo(VISITS.stream().sorted(SLOWEST).limit(120).toList());
+                .isEqualTo(SLOWEST_FIRST.subList(0, 120));
         assertThat(rowsPassed("", query)).isLessThan(ROWS / 2);
         assertThat(rowsPassed("EliminatePureCalls", query)).isGreaterThanOrEqualTo(ROWS);
     }
@@ -98,11 +100,10 @@ final class TopNScansTest {
 
     @Test
     void actionsByAFieldDecodeFewRows() {
-        List<Visit> slowest = VISITS.stream().sorted(SLOWEST).toList();
         BiConsumer<EngineSession, Dataset<Visit>> top = (session, visits) -> assertThat(visits.top(50, Visit::millis))
                 .allMatch(visit -> visit.equals(VISITS.get(visit.id())))
                 .map(Visit::millis)
-                .isEqualTo(slowest.stream().limit(50).map(Visit::millis).toList());
+                .isEqualTo(SLOWEST_FIRST.stream().limit(50).map(Visit::millis).toList());
         BiConsumer<EngineSession, Dataset<Visit>> min = (session, visits) ->
                 assertThat(visits.min(Visit::country).orElseThrow().country()).isNull();
 
@@ -120,11 +121,8 @@ final class TopNScansTest {
                                 .limit(9)
                                 .map(Pair::value)
                                 .collect())
-                        .isEqualTo(VISITS.stream()
-                                .sorted(SLOWEST)
-                                .limit(9)
-                                .map(Visit::url)
-                                .toList()));
+                        .isEqualTo(
+                                SLOWEST_FIRST.stream().limit(9).map(Visit::url).toList()));
         assertThat(passed).isLessThan(ROWS / 2);
     }
 

@@ -37,6 +37,7 @@ final class WindowLimitTest {
 
     private static final List<Sale> SALES =
             LongStream.range(0, ROWS).mapToObj(WindowLimitTest::sale).toList();
+    private static final List<Ranked> EXPECTED = topFour();
 
     private final AtomicLong shuffled = new AtomicLong();
 
@@ -78,7 +79,7 @@ final class WindowLimitTest {
                 .select(rank(), (sale, rank) -> new Ranked(sale.id(), sale.note(), rank));
     }
 
-    private static List<Ranked> expected() {
+    private static List<Ranked> topFour() {
         List<Ranked> top = new ArrayList<>();
         for (List<Sale> shop :
                 SALES.stream().collect(Collectors.groupingBy(Sale::shop)).values()) {
@@ -101,8 +102,8 @@ final class WindowLimitTest {
     private long rowsShuffledWithout(String rules) {
         try (EngineSession session = open(rules)) {
             Dataset<Ranked> top = ranked(read(session)).filter(row -> row.rank() <= 4);
-            assertThat(byId(top.collect())).isEqualTo(expected());
-            assertThat(top.count()).isEqualTo(expected().size());
+            assertThat(byId(top.collect())).isEqualTo(EXPECTED);
+            assertThat(top.count()).isEqualTo(EXPECTED.size());
         }
         return shuffled.get();
     }
@@ -132,7 +133,7 @@ final class WindowLimitTest {
 
             assertThat(top.schema().names()).containsExactly("id", "note", "rank");
             assertThat(shuffled).as("the schema needs no job").hasValue(0);
-            assertThat(byId(top.toRecords(Ranked.class).collect())).isEqualTo(expected());
+            assertThat(byId(top.toRecords(Ranked.class).collect())).isEqualTo(EXPECTED);
             assertThat(shuffled).hasValueLessThan(ROWS * 2 / 5);
         }
     }
@@ -167,7 +168,7 @@ final class WindowLimitTest {
                     .build()) {
                 Dataset<Ranked> top = ranked(read(session)).withPartitions(2).filter(row -> row.rank() <= 4);
                 assertThat(top.explain()).contains("in 16 subpartitions");
-                assertThat(byId(top.collect())).isEqualTo(expected());
+                assertThat(byId(top.collect())).isEqualTo(EXPECTED);
             }
         }
     }
@@ -179,7 +180,7 @@ final class WindowLimitTest {
             Dataset<Ranked> top = all.filter(row -> row.rank() <= 4);
 
             assertThat(top.explain()).contains("partial top 4 per key", "PushWindowLimit");
-            assertThat(top.count()).isEqualTo(expected().size());
+            assertThat(top.count()).isEqualTo(EXPECTED.size());
             assertThat(all.count()).isEqualTo(ROWS);
             assertThat(top.union(all).explain()).doesNotContain("PushWindowLimit");
         }
@@ -197,9 +198,9 @@ final class WindowLimitTest {
                     })
                     .repartition(2);
 
-            assertThat(top.collect()).hasSameSizeAs(expected());
-            assertThat(top.union(all).collect()).hasSize(ROWS + expected().size());
-            assertThat(calls.value()).isEqualTo(expected().size());
+            assertThat(top.collect()).hasSameSizeAs(EXPECTED);
+            assertThat(top.union(all).collect()).hasSize(ROWS + EXPECTED.size());
+            assertThat(calls.value()).isEqualTo(EXPECTED.size());
         }
     }
 
@@ -209,7 +210,7 @@ final class WindowLimitTest {
             Dataset<Ranked> top = ranked(read(session)).filter(row -> row.rank() <= CONFIGURED_RANKS);
 
             assertThat(top.explain()).doesNotContain("PushWindowLimit");
-            assertThat(byId(top.collect())).isEqualTo(expected());
+            assertThat(byId(top.collect())).isEqualTo(EXPECTED);
         }
     }
 

@@ -263,10 +263,11 @@ public abstract class ShuffleWriterContract {
     }
 
     @Test
+    @Tag("scaled")
     void takesAnyNumberOfLayouts() throws IOException {
         Random random = new Random(3);
         List<TestRecord> records = new ArrayList<>();
-        for (int i = 0; i < 3_000; i++) {
+        for (int i = 0; i < Scale.of(1_000, 3_000); i++) {
             RecordLayout layout = new RecordLayout("key " + random.nextInt(150), "value");
             records.add(TestRecord.random(layout, random.nextInt(5), random.nextInt(20), random));
         }
@@ -276,7 +277,7 @@ public abstract class ShuffleWriterContract {
     @Test
     @Tag("scaled")
     void writesAnythingRandomLikeTheOracle() {
-        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), Scale.of(4, 25), seed -> {
+        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), Scale.of(2, 25), seed -> {
             Random random = new Random(seed);
             int reducers = 1 + random.nextInt(random.nextBoolean() ? 10 : usualReducers());
             int longest = random.nextBoolean() ? 20 : 5_000;

@@ -12,6 +12,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RecordsContract;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Multisets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -373,7 +374,7 @@ class ReduceRecordsTest {
         @Override
         protected List<Object> expected() {
             List<Object> given = given();
-            assertThat(given).containsExactlyInAnyOrderElementsOf(joined());
+            assertThat(Multisets.of(given)).isEqualTo(Multisets.of(joined()));
             return given;
         }
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Joins of shuffles, whichever side is taken into memory, and whether it fits there or not, against a naive join. */
 final class ShuffledJoinTest {
 
-    private static final int JOINS = 50;
+    private static final int JOINS = Scale.of(25, 50);
     private static final long LITTLE = 32 << 10;
     private static final long PLENTY = 2 << 20;
     private static final long MUCH = 64 << 20;
@@ -41,6 +41,7 @@ final class ShuffledJoinTest {
     private final Set<String> ways = new TreeSet<>();
 
     @Test
+    @Tag("scaled")
     void joinsAsANaiveJoinDoes() {
         Seeds.each("ShuffledJoinTest#joinsAsANaiveJoinDoes", JOINS, seed -> {
             SplittableRandom seeds = new SplittableRandom(seed);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -17,13 +18,15 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The compiled functions of {@code aggregateByKey} and {@code combineByKey} give the results of calling them. */
 @SuppressWarnings({"NullAway", "NullAway.Init"}) // fields may be null
+@Tag("scaled")
 final class GroupedFoldTest {
-    private static final int ROWS = 30_000;
+    private static final int ROWS = Scale.of(15_000, 30_000);
 
     @TempDir
     private Path temp;

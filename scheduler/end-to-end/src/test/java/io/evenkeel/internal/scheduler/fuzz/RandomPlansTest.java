@@ -72,8 +72,9 @@ class RandomPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void littleMemory() {
-        spilling("littleMemory", PLANS / 4, COMPRESSED);
+        spilling("littleMemory", PLANS / Scale.of(8, 4), COMPRESSED);
     }
 
     @Test
@@ -89,8 +90,9 @@ class RandomPlansTest {
     }
 
     @Test
+    @Tag("scaled")
     void littleMemoryAndPagesOutsideTheHeap() {
-        spilling("littleMemoryAndPagesOutsideTheHeap", PLANS / 8, OUTSIDE);
+        spilling("littleMemoryAndPagesOutsideTheHeap", PLANS / Scale.of(16, 8), OUTSIDE);
     }
 
     @Test

@@ -32,7 +32,7 @@ class SplitPlansTest {
     @Tag("scaled")
     void orderedPlans() throws IOException {
         ForcedSplits.check(
-                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, Scale.of(6, 15));
+                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, Scale.of(4, 15));
     }
 
     @Test

@@ -17,9 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,12 +138,19 @@ final class JoinConditionsTest {
         };
     }
 
-    private static List<Event> matches(Case on, Event left, List<Event> rights) {
+    /** Returns the matches of each left row. */
+    private static List<List<Event>> matches(Case on, List<Event> lefts, List<Event> rights) {
+        Map<Object, List<Event>> byKey =
+                rights.stream().filter(row -> row.key() != null).collect(Collectors.groupingBy(Event::key));
+        return lefts.stream()
+                .map(row -> matchesOfRow(on, row, byKey.getOrDefault(row.key(), List.of())))
+                .toList();
+    }
+
+    private static List<Event> matchesOfRow(Case on, Event left, List<Event> rightsOfItsKey) {
         List<Event> matches = new ArrayList<>();
-        for (Event right : rights) {
-            if (left.key() != null
-                    && left.key().equals(right.key())
-                    && on.naive().test(left, right)) {
+        for (Event right : rightsOfItsKey) {
+            if (on.naive().test(left, right)) {
                 if (!on.name().startsWith("as-of") || matches.isEmpty()) {
                     matches.add(right);
                 } else if (inOrder(matches.get(0).from(), right.from(), 1)) {
@@ -183,8 +192,7 @@ final class JoinConditionsTest {
         Dataset<Event> left = source.apply(lefts);
         Dataset<Event> right = source.apply(rights);
         for (Case on : cases) {
-            List<List<Event>> matches =
-                    lefts.stream().map(row -> matches(on, row, rights)).toList();
+            List<List<Event>> matches = matches(on, lefts, rights);
             for (Type type : Type.values()) {
                 Dataset<String> joined = joined(type, left, right, on.condition());
                 assertThat(joined.collect().stream().sorted().toList())
@@ -361,8 +369,7 @@ final class JoinConditionsTest {
             List<Event> lefts = left.collect();
             List<Event> rights = right.collect();
             Case within = cases().get(1);
-            List<List<Event>> matches =
-                    lefts.stream().map(row -> matches(within, row, rights)).toList();
+            List<List<Event>> matches = matches(within, lefts, rights);
             Dataset<String> joined = joined(Type.LEFT, left, right, within.condition());
             assertThat(joined.explain()).contains("right side broadcast").doesNotContain("Row by row");
             List<String> rows = joined.collect();

@@ -16,6 +16,7 @@ import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -261,8 +262,9 @@ final class MixedStatesTest {
     }
 
     @Test
+    @Tag("scaled")
     void resultsFollowSql() {
-        compare(2, 6_000);
+        compare(Scale.of(1, 2), 6_000);
     }
 
     @Test

@@ -184,7 +184,7 @@ final class ObjectCombiningJobTest {
                 ObjectCombiningJobTest::intoTheFirst,
                 ObjectCombiningJobTest::intoTheSecond,
                 ObjectCombiningJobTest::intoANewOne);
-        for (SerializableBiFunction<long[], long[], long[]> function : functions) {
+        for (SerializableBiFunction<long[], long[], long[]> function : Scale.of(functions.subList(1, 3), functions)) {
             boolean isShort = function != functions.get(2);
             ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(isShort ? 96 : 1024));
             try (TestCluster cluster = TestCluster.of(

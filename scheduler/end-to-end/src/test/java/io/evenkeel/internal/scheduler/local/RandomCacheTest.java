@@ -8,6 +8,7 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,9 +39,10 @@ class RandomCacheTest {
     private record Known(Dataset<String> rows, List<String> expected) {}
 
     @Test
+    @Tag("scaled")
     void rowsAreThoseOfANaiveEvaluation() {
         int[] evictions = {0};
-        Seeds.each("RandomCacheTest", 4, seed -> evictions[0] += run(new Random(seed)));
+        Seeds.each("RandomCacheTest", Scale.of(2, 4), seed -> evictions[0] += run(new Random(seed)));
         assertThat(evictions[0]).as("evictions").isGreaterThan(1);
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,8 +53,9 @@ class BroadcastSmallSideTest {
     }
 
     @Test
+    @Tag("scaled")
     void rowsAreThoseOfTheJoin() {
-        Seeds.each("BroadcastSmallSideTest", 5, seed -> {
+        Seeds.each("BroadcastSmallSideTest", Scale.of(2, 5), seed -> {
             Random random = new Random(seed);
             List<Sale> sales = new ArrayList<>();
             for (int i = 0; i < 3_000; i++) {

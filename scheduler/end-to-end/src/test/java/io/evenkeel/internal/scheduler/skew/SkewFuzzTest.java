@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random rows, joins and strategies against an oracle; now and then an executor dies. Longer in the suite {@code fuzz}. */
 final class SkewFuzzTest {
 
-    private static final int SHORT = Scale.of(70, 200);
+    private static final int SHORT = Scale.of(50, 200);
     private static final int LONG = 80_000;
     private static final int DEATH_EVERY = 25;
     private static final List<JoinType> TYPES = List.copyOf(EnumSet.complementOf(EnumSet.of(JoinType.INTERSECT)));
