@@ -657,7 +657,7 @@
     </profile>
     <profile>
       <!--
-        Runs the tests that start Spark, Kafka, S3 or other JVMs, and compiles the modules of all other profiles:
+        Runs the tests that start Spark, Kafka, S3, databases or other JVMs, and compiles the modules of all other profiles:
         mvn verify -Pintegration
       -->
       <id>integration</id>

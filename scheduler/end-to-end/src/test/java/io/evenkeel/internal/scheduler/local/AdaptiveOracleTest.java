@@ -47,7 +47,7 @@ final class AdaptiveOracleTest {
     @Test
     @Tag("scaled")
     void rowsAreThoseOfThePlainPlan() {
-        run("AdaptiveOracleTest#rowsAreThoseOfThePlainPlan", Scale.of(3, 20));
+        run("AdaptiveOracleTest#rowsAreThoseOfThePlainPlan", Scale.of(6, 20));
     }
 
     @Test

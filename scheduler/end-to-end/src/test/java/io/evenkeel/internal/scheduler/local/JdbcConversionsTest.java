@@ -23,10 +23,12 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Array elements and vendor types, which are stored as the database shows them and come back equal. */
+@Tag("integration")
 class JdbcConversionsTest {
 
     record Times(List<Instant> instants, List<LocalDateTime> locals, List<LocalTime> times, List<LocalDate> dates) {}

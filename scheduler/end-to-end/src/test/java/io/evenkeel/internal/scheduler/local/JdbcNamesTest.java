@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Names that need quotes, and ledger entries that depend on names. */
 @Timeout(120)
+@Tag("integration")
 class JdbcNamesTest {
 
     private final TestDatabase database =

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ranges of numbers, dates and times hold each row of a random table once, whatever bounds were said. */
 @Timeout(120)
+@Tag("integration")
 class JdbcRangesTest {
 
     private static final LocalDate DAY = LocalDate.of(2026, 3, 1);

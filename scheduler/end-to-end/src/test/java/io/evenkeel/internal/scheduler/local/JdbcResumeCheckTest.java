@@ -16,11 +16,13 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run is resumed only if its input and partitions are those that it has partly written. */
+@Tag("integration")
 class JdbcResumeCheckTest extends JdbcRunFixture {
 
     @Test

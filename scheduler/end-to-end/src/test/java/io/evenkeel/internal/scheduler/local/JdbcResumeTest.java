@@ -27,12 +27,14 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which interrupted runs with a shuffle are resumed, with and without checksums in the ledger. */
 @Timeout(300)
+@Tag("integration")
 class JdbcResumeTest {
 
     private static final int ROWS = 60;

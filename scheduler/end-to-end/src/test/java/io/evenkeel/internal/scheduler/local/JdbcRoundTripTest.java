@@ -27,10 +27,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the engine inserts, it reads back equal: all types that a database holds, in all kinds of row classes. */
+@Tag("integration")
 class JdbcRoundTripTest {
 
     @Test

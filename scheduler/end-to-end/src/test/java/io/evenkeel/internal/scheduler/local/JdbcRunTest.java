@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs that are started again with the run id of a run that was finished, failed or killed. */
+@Tag("integration")
 class JdbcRunTest extends JdbcRunFixture {
 
     @Test
@@ -201,7 +202,6 @@ class JdbcRunTest extends JdbcRunFixture {
     }
 
     @Test
-    @Tag("integration")
     void aProgramThatIsKilledAndStartedAgainWritesEachRowOnce() throws Exception {
         TestDatabase database = TestDatabase.embedded(
                 "SQLite", "jdbc:sqlite:" + directory.resolve(UUID.randomUUID() + ".db") + "?busy_timeout=60000");

@@ -36,12 +36,14 @@ import java.util.function.Supplier;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records there and back in real databases, with the time zone of the program set to some that have daylight saving. */
 @Timeout(120)
+@Tag("integration")
 class JdbcTypesTest {
 
     private static final TimeZone BEFORE = TimeZone.getDefault();

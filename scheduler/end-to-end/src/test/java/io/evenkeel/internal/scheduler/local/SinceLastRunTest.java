@@ -155,6 +155,7 @@ class SinceLastRunTest {
 
     @Test
     @Tag("scaled")
+    @Tag("integration")
     void databasesHaveEachRowOnce() throws SQLException {
         for (TestDatabase database : TestDatabase.all(directory)) {
             database.execute("CREATE TABLE numbers (n BIGINT)");
