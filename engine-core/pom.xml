@@ -12,6 +12,10 @@
   <artifactId>evenkeel-engine-core</artifactId>
   <name>Evenkeel: engine core</name>
 
+  <properties>
+    <test.forks>${test.largeModuleForks}</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.roaringbitmap</groupId>

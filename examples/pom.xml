@@ -15,7 +15,6 @@
   <properties>
     <!-- The same for every profile: bin/evenkeel looks here. -->
     <distribution.directory>${project.basedir}/target/dist</distribution.directory>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

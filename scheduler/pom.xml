@@ -12,10 +12,6 @@
   <artifactId>evenkeel-scheduler</artifactId>
   <name>Evenkeel: scheduler and launcher</name>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.evenkeel</groupId>

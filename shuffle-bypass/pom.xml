@@ -12,10 +12,6 @@
   <artifactId>evenkeel-shuffle-bypass</artifactId>
   <name>Evenkeel: bypass shuffle writer</name>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.evenkeel</groupId>

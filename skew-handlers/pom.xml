@@ -12,10 +12,6 @@
   <artifactId>evenkeel-skew-handlers</artifactId>
   <name>Evenkeel: skew handlers</name>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.evenkeel</groupId>

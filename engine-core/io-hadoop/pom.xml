@@ -21,7 +21,6 @@
     <s3proxy.version>4.4.0</s3proxy.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencyManagement>

@@ -17,7 +17,6 @@
   <properties>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencyManagement>

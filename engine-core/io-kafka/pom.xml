@@ -18,7 +18,6 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.forks>${test.largeModuleForks}</test.forks>
   </properties>
 
   <dependencies>

@@ -18,7 +18,6 @@
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
     <netty.version>4.2.22.Final</netty.version>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

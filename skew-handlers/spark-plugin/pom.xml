@@ -18,7 +18,6 @@
     <!-- The oldest supported Spark. Methods whose types differ in later ones are called by reflection. -->
     <spark.version>3.4.4</spark.version>
     <spark.scala>2.12</spark.scala>
-    <test.forks>1</test.forks>
     <test.jvm>${test.oldSparkJvm}</test.jvm>
   </properties>
 
