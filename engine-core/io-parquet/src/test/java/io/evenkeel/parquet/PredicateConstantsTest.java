@@ -18,9 +18,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -144,14 +146,15 @@ class PredicateConstantsTest {
                 column("day").in(thirds(DAY::plusDays)),
                 column("day").in(thirds(i -> DAY.plusDays(i).toString())),
                 column("time").in(thirds(Instant::ofEpochMilli), Instant.ofEpochSecond(0, 1_000_001)));
+        Map<Boolean, List<Integer>> idsByMatch = all.stream()
+                .filter(row -> row.name() != null)
+                .map(Sparse::id)
+                .collect(Collectors.partitioningBy(id -> id % 100 % 3 == 0));
         for (int list = 0; list < lists.size(); list++) {
             Condition thirds = lists.get(list);
             for (boolean isIn : Scale.share(List.of(true, false), 2, list + (format.equals("json") ? 1 : 0))) {
                 Condition where = isIn ? thirds : thirds.not();
-                List<Integer> expected = all.stream()
-                        .filter(row -> row.name() != null && (row.id() % 100 % 3 == 0) == isIn)
-                        .map(Sparse::id)
-                        .toList();
+                List<Integer> expected = idsByMatch.get(isIn);
                 assertThat(read(format, where, Wrapped.class).map(Wrapped::id).collect())
                         .as("%s", where)
                         .isEqualTo(expected);

@@ -2,7 +2,6 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
-import io.evenkeel.internal.skew.diagnosis.log.SqlExecution;
 import io.evenkeel.internal.skew.diagnosis.plan.AggregateText;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import java.util.ArrayList;
@@ -48,10 +47,9 @@ final class AqeSettings {
         return kilobytes(Math.max(usual / MAX_DIVISOR, Math.min(usual, (bytes.max() - usual) / parts)));
     }
 
-    /** Returns the statements that this join needs, besides those that every join needs. */
-    String moreForJoin() {
+    /** Returns the statements that this join needs at a target size, besides those that every join needs. */
+    String moreForJoin(long kilobytes) {
         List<String> settings = new ArrayList<>();
-        long kilobytes = joinKilobytes();
         if (kilobytes < MIN_COALESCED_KILOBYTES) {
             settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + kilobytes + "k;");
         }
@@ -88,11 +86,8 @@ final class AqeSettings {
     }
 
     private boolean isFinalAggregate(PlanNode node) {
-        List<PlanNode> query = application
-                .sqlExecution(facts.plan().execution())
-                .map(SqlExecution::nodes)
-                .orElse(List.of());
-        return AggregateText.isAggregate(node) && !AggregateText.isPartial(node, query);
+        return AggregateText.isAggregate(node)
+                && !facts.plan().partialAggregates().contains(node);
     }
 
     private double usual(Distribution perTask) {

@@ -10,7 +10,6 @@ import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -158,19 +157,14 @@ final class SkewAdvice {
                 || (join.type().matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
         JoinKeys keys = JoinKeys.of(join, swapped);
         List<String> own = keys.own();
-        String how = switch (join.type()) {
-            case "LeftOuter", "RightOuter" -> "left";
-            case "LeftSemi" -> "left_semi";
-            case "LeftAnti" -> "left_anti";
-            default -> "inner";
-        };
-        String engineJoin = switch (how) {
-            case "left" -> "leftOuterJoin";
-            case "left_semi" -> "semiJoin";
-            case "left_anti" -> "antiJoin";
-            default -> "join";
+        JoinNames names = switch (join.type()) {
+            case "LeftOuter", "RightOuter" -> new JoinNames("left", "LEFT JOIN", "leftOuterJoin");
+            case "LeftSemi" -> new JoinNames("left_semi", "LEFT SEMI JOIN", "semiJoin");
+            case "LeftAnti" -> new JoinNames("left_anti", "LEFT ANTI JOIN", "antiJoin");
+            default -> new JoinNames("inner", "JOIN", "join");
         };
         AqeSettings aqe = new AqeSettings(application, facts);
+        long kilobytes = aqe.joinKilobytes();
         return new Advice(name, facts)
                 .with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
@@ -182,14 +176,15 @@ final class SkewAdvice {
                         join.condition().isEmpty()
                                 ? ""
                                 : "In the plan, yourOtherCondition is " + Words.cut(join.condition()) + ".")
-                .with("how", how)
-                .with(
-                        "join",
-                        how.equals("inner") ? "JOIN" : how.replace('_', ' ').toUpperCase(Locale.ROOT) + " JOIN")
-                .with("engineJoin", engineJoin)
-                .with("kb", aqe.joinKilobytes())
-                .with("moreSettings", aqe.moreForJoin());
+                .with("how", names.dataFrame())
+                .with("join", names.sql())
+                .with("engineJoin", names.engine())
+                .with("kb", kilobytes)
+                .with("moreSettings", aqe.moreForJoin(kilobytes));
     }
+
+    /** The names of a join type in Spark's DataFrame API, in SQL and in Evenkeel. */
+    private record JoinNames(String dataFrame, String sql, String engine) {}
 
     private long written(int stageId) {
         return application.stages().stream()

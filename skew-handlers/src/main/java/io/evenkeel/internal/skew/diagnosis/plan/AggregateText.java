@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.plan;
 
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,28 +18,24 @@ public final class AggregateText {
     }
 
     /**
-     * Returns whether an aggregation is a partial one, which accepts any partitioning. The steps of a {@code DISTINCT} have no
-     * functions and look alike, so a partial one is known by the shuffle on its own keys that follows it.
+     * Returns whether an operator is a partial aggregation, which accepts any partitioning. The steps of a {@code DISTINCT}
+     * have no functions and look alike, so a partial one is known by the shuffle on its own keys that follows it.
      *
-     * @param query all operators of the query
+     * @param output the exchange that the operator writes to, if there is no other operator in between
      */
-    public static boolean isPartial(PlanNode aggregate, List<PlanNode> query) {
-        Matcher distinct = DISTINCT.matcher(aggregate.text());
-        if (!distinct.find()) {
-            return aggregate.text().contains("partial_");
-        }
-        int above = aggregate.parent();
-        while (above >= 0 && query.get(above).name().startsWith("WholeStageCodegen")) {
-            above = query.get(above).parent();
-        }
-        if (above < 0 || !query.get(above).name().equals("Exchange")) {
+    static boolean isPartial(PlanNode node, Optional<ExchangeText> output) {
+        if (!isAggregate(node)) {
             return false;
         }
-        String exchange = query.get(above).text();
+        Matcher distinct = DISTINCT.matcher(node.text());
+        if (!distinct.find()) {
+            return node.text().contains("partial_");
+        }
         List<String> keys = ExchangeText.expressions(distinct.group(1)).stream()
                 .map(key -> key.replaceFirst(".* AS ", ""))
                 .toList();
-        return exchange.startsWith("Exchange hashpartitioning")
-                && new ExchangeText(exchange).partitioning().keys().equals(keys);
+        return output.filter(exchange ->
+                        !exchange.isRange() && exchange.partitioning().keys().equals(keys))
+                .isPresent();
     }
 }

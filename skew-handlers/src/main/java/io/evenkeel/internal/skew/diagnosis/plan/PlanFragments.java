@@ -141,6 +141,18 @@ final class PlanFragments {
         return parent < 0 || fragments[parent] != fragments[place] ? Optional.empty() : Optional.of(parent);
     }
 
+    /** Returns the exchange that an operator writes to, if there is no other operator in between. */
+    Optional<PlanNode> outputOf(int place) {
+        int parent = nodes.get(place).parent();
+        if (parent < 0) {
+            return Optional.empty();
+        }
+        PlanNode consumer = nodes.get(parent);
+        return consumer.name().contains("WholeStageCodegen")
+                ? outputOf(parent)
+                : Optional.of(consumer).filter(PlanFragments::isExchange);
+    }
+
     /** Returns an exchange, or the one that a reused one stands for. */
     Optional<PlanNode> exchangeAt(int place) {
         PlanNode node = nodes.get(place);

@@ -33,6 +33,7 @@ final class RddPlan {
                 partitioning(stage),
                 List.of(),
                 List.of(),
+                List.of(),
                 Optional.empty());
     }
 
@@ -49,6 +50,7 @@ final class RddPlan {
                 false,
                 "",
                 partitioning(stage),
+                List.of(),
                 List.of(),
                 List.of(),
                 Optional.empty());

@@ -51,8 +51,17 @@ final class SqlPlan {
                 query.description(),
                 partitioning,
                 nodes,
+                places.stream()
+                        .filter(this::isPartialAggregate)
+                        .map(fragments::node)
+                        .toList(),
                 fragments.lineage(places.get(0)),
                 write(nodes)));
+    }
+
+    private boolean isPartialAggregate(int place) {
+        return AggregateText.isPartial(
+                fragments.node(place), fragments.outputOf(place).map(exchange -> new ExchangeText(exchange.text())));
     }
 
     /**
