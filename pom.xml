@@ -94,7 +94,7 @@
     <test.oldSparkJvm>${java.home}/bin/java</test.oldSparkJvm>
     <!-- The tags of the long suites, which the default build omits. The profile suite runs one of them. -->
     <test.longGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.longGroups>
-    <test.excludedGroups>integration,${test.longGroups}</test.excludedGroups>
+    <test.excludedGroups>integration,large,${test.longGroups}</test.excludedGroups>
     <test.groups/>
     <!-- Short tests end before the C2 compiler pays off. The long suites use it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
@@ -658,8 +658,8 @@
     </profile>
     <profile>
       <!--
-        Runs the tests that start Spark, Kafka, S3, databases or other JVMs, and compiles the modules of all other profiles:
-        mvn verify -Pintegration
+        Runs the tests that start Spark, Kafka, S3, databases or other JVMs, and those with the tag large. Also compiles
+        the modules of all other profiles: mvn verify -Pintegration
       -->
       <id>integration</id>
       <modules>
@@ -671,7 +671,7 @@
         <module>perf/peers</module>
       </modules>
       <properties>
-        <test.groups>integration</test.groups>
+        <test.groups>integration,large</test.groups>
         <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <!-- As in bin/evenkeel, loading classes causes no full collections, and Netty does not load the flight recorder. -->
         <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Dio.netty.jfr.enabled=false</test.jit>

@@ -128,6 +128,7 @@ final class ConstructedScansTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PARQUET", "JSON"})
+    @Tag("large")
     void aConstructorThatModifiesAnArrayGetsTheStoredOne(FileFormat format) {
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             Dataset<Amounts> ones = session.range(0, 3_000)
@@ -176,6 +177,7 @@ final class ConstructedScansTest {
     @ParameterizedTest
     @EnumSource(names = {"CSV", "JSON"})
     @Tag("scaled")
+    @Tag("large")
     void aLongRunOfBadRowsIsSkipped(FileFormat format) {
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             Dataset<Stored> stored = session.range(0, 14_000)
@@ -202,6 +204,7 @@ final class ConstructedScansTest {
     @ParameterizedTest
     @EnumSource
     @Tag("scaled")
+    @Tag("large")
     void rowsThatTheirConstructorInflatesComeInSmallPieces(FileFormat format) {
         int count = Scale.of(6_000, ROWS);
         try (EngineSession session = open(format, count)) {

@@ -120,6 +120,7 @@ class PredicateConstantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
     @Tag("scaled")
+    @Tag("large")
     void longListsSelectTheRowsOfAFilter(String format) {
         List<Sparse> all = IntStream.range(0, 3000)
                 .mapToObj(id -> id % 7 == 3

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the engine writes, it reads back equal without options: all types, kinds of row classes and file formats. */
+@Tag("large")
 class RoundTripTest {
 
     /** More than the first batch of the columnar readers. */

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ class ScanPruningTest {
     /** Batches of fewer than 512 rows are not vectorised, which shows that they end at a number of bytes. */
     @ParameterizedTest
     @EnumSource
+    @Tag("large")
     void aBatchOfLargeValuesHasFewRows(FileFormat format) {
         int bytes = format == FileFormat.PARQUET ? 20_000 : 1;
         String path = directory.resolve("large-" + format).toString();

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Subtasks read ranges of a row group that together are its rows. */
+@Tag("large")
 class SplitRowGroupTest {
 
     private static final int ROWS = 60_000;

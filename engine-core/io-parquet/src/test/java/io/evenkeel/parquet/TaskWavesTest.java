@@ -19,10 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job on five uneven splits keeps two slots busy, unless something depends on its partitions. */
+@Tag("large")
 final class TaskWavesTest {
     private static final long[] BOUNDS = {0, 300_000, 1_100_000, 2_200_000, 3_300_000, 4_400_000};
     private static final int KEYS = 100;

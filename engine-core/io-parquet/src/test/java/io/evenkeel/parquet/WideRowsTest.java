@@ -21,10 +21,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records, beans and {@code Row}s whose generated code is split into several methods. The classes have a loader of their own. */
+@Tag("large")
 final class WideRowsTest {
     private static final int ROWS = 600;
     private static final List<String> TYPES =

@@ -20,10 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A top-n per group shuffles few rows, and the same ones however a task receives them. */
+@Tag("large")
 final class WindowLimitTest {
     private static final int ROWS = 100_000;
     private static final int CONFIGURED_RANKS = Integer.getInteger("evenkeel.test.ranks", 4);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReducerSizesTest {
@@ -64,6 +65,7 @@ class ReducerSizesTest {
      * reducer that gets 50 MB from each map is seen in it.
      */
     @Test
+    @Tag("large")
     void statusesOfAHugeShuffleFitADriverOfOneGigabyte() {
         assertThat(Runtime.getRuntime().maxMemory()).as("heap of the tests").isLessThanOrEqualTo(1L << 30);
         Random random = new Random(5);

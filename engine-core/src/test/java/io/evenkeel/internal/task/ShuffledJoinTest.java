@@ -102,6 +102,7 @@ final class ShuffledJoinTest {
     /** So many that what lookups read is fetched ahead, batch by batch. */
     @Test
     @Tag("scaled")
+    @Tag("large")
     void findsEachOfManyRowsInMemory() {
         Seeds.each("ShuffledJoinTest#findsEachOfManyRowsInMemory", Scale.of(1, 2), seed -> {
             Random random = new Random(seed);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows come out of blocks as they went in, with the hashes and the encodings that they have as objects. */
@@ -122,6 +123,7 @@ final class BatchSerdeTest {
     }
 
     @Test
+    @Tag("large")
     void aLongValueThatEveryPartitionRepeatsIsNotSerialisedForAllAtOnce() throws IOException {
         int partitions = 4_000; // together their blocks would not fit into the heap of the test
         BatchBuilder builder = BatchBuilder.ofValues(codecs);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every workload at a small scale; the figures are printed, not judged. */
+@Tag("large")
 class WorkloadsTest {
 
     private static final double SCALE = 0.001;

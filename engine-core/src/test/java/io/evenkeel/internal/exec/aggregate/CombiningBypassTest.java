@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows that bypass a partial aggregation give the same states, with the values of each key in order. */
 @SuppressWarnings("NullAway") // keys and values may be null
+@Tag("large")
 final class CombiningBypassTest {
     private static final int ROWS = 80_000;
     private static final int KEYS = 30_000;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -108,6 +109,7 @@ class OutputDirectoryTest {
     }
 
     @Test
+    @Tag("large")
     void aProcessThatDiesAtAnyRenameLeavesTheOldOrTheNewOutput() throws Exception {
         int deaths = 0;
         for (int renames = -1; ; renames++) {
@@ -226,6 +228,7 @@ class OutputDirectoryTest {
 
     /** Where not even the way back works, the next job goes on. */
     @Test
+    @Tag("large")
     void whatCanNeitherBeCompletedNorTakenBackIsKept() throws Exception {
         writeOld();
         int[] left = {3};

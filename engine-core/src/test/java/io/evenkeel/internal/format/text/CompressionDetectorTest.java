@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class CompressionDetectorTest {
 
     /** Longer than what is looked at to find out how a file is packed. */
     @Test
+    @Tag("large")
     void longFilesAreReadInEveryForm() throws Exception {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < 12_000; i++) {

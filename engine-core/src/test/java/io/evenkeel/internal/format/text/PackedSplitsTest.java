@@ -255,6 +255,7 @@ class PackedSplitsTest {
     /** What is written packed can be cut when it is read. */
     @Test
     @Tag("scaled")
+    @Tag("large")
     void whatIsWrittenCanBeCut() throws Exception {
         SplittableRandom random = new SplittableRandom(5);
         List<String> all = new ArrayList<>();

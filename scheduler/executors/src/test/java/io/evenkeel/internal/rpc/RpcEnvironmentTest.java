@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -137,6 +138,7 @@ class RpcEnvironmentTest {
     }
 
     @Test
+    @Tag("large")
     void whoSendsFasterThanIsReadHoldsOn() throws Exception {
         recorder.holds = new CountDownLatch(1);
         try (RpcEnvironment client = client(secret)) {

@@ -41,6 +41,7 @@ class WideShuffleTest {
     private static final long HOT_RECORDS = 1_000_000;
 
     @Test
+    @Tag("large")
     void aHotKeyAndItsReducerSurviveTheMergingOfSketches() {
         ShuffleStatistics statistics = count(300).find(SHUFFLE).orElseThrow();
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The array structure with pointers for any number of reducers. */
+@Tag("large")
 final class WideSortShuffleWriterTest extends ShuffleWriterContract {
 
     private static final int TOO_MANY_TO_PACK = 1 << 24;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random plans whose tasks are all split while they run give the oracle's results, also while executors are killed. */
+@Tag("large")
 class SplitPlansTest {
 
     @TempDir(factory = MemoryDirectory.class)

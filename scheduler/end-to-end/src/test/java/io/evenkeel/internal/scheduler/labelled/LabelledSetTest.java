@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs jobs in which a trouble is made to happen, and holds the report on their event logs to it. The label is what the
  * generator did; the last stage of a run carries it. All other stages are to be found level.
  */
+@Tag("large")
 class LabelledSetTest {
 
     private static final double ENOUGH = 0.95;

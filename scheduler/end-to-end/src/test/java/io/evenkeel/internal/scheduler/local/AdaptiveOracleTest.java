@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * those that were worked out without an engine (SPARK-34681, StarRocks 79168, cudf-spark 2278).
  */
 @Timeout(3600)
+@Tag("large")
 final class AdaptiveOracleTest {
 
     private static final JoinType[] TYPES =

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aggregates of infinities, of numbers near the limits of a double, of large values, and of null. */
@@ -93,6 +94,7 @@ class AggregateLimitsTest {
 
     /** The vectors of one batch of rows would exceed the heap of the tests. */
     @Test
+    @Tag("large")
     void largeComputedValuesAreAggregatedAFewAtATime() {
         Dataset<Item> items = SESSION.range(0, 1_000)
                 .coalesce(1)

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -210,6 +211,7 @@ class CacheTest {
     @EnumSource(
             value = StorageLevel.class,
             names = {"MEMORY_ONLY", "MEMORY_ONLY_SER", "MEMORY_AND_DISK", "MEMORY_AND_DISK_SER", "OFF_HEAP"})
+    @Tag("large")
     void whatDoesNotFitIsDroppedToDiskOrComputedAgain(StorageLevel level) {
         Switch computed = fresh();
         ExecutorSize small = new ExecutorSize(1, 2, ByteSize.ofMib(64));
@@ -252,6 +254,7 @@ class CacheTest {
     }
 
     @Test
+    @Tag("large")
     void aPartitionLargerThanMemoryLeavesRoomForTheShuffleOfItsTask() {
         try (TestCluster cluster = TestCluster.of(new ExecutorSize(1, 1, ByteSize.ofMib(64)), directory)) {
             Dataset<String> rows = cluster.session()

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * its input, whose ids are distinct, so any chain of them does too.
  */
 @SuppressWarnings("NullAway") // the fields and results are nullable
+@Tag("large")
 final class ChainedSpillsTest {
 
     /** More than two batches. */

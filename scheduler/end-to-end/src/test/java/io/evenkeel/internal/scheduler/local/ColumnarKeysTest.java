@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys that are copied from columns, for a partitioned output and for pairs with mutable values. Plain Java is the oracle. */
 @SuppressWarnings("NullAway") // keys may be null
+@Tag("large")
 class ColumnarKeysTest {
 
     private static final int ROWS = 12_000;

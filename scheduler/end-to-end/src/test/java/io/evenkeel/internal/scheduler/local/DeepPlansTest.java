@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs build plans in loops: neither the depth of a plan nor the number of ways through it keeps a job from its rows. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("large")
 class DeepPlansTest {
 
     private TestCluster cluster;

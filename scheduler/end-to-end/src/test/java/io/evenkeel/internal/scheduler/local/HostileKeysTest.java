@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Keys whose bits, order or equality misled other engines, on two executors, in memory and spilled. The file is long because each
  * case has a key class of its own.
  */
+@Tag("large")
 class HostileKeysTest {
 
     /** In this heap every structure of these tests spills. */

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hot keys of windows, sessions and groups are split, and give the same rows as in one task. */
 @SuppressWarnings("NullAway") // keys may be null
+@Tag("large")
 final class HotWindowsTest {
     private static final int ROWS = 4_000;
 

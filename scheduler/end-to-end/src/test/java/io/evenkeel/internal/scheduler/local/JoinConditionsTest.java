@@ -233,6 +233,7 @@ final class JoinConditionsTest {
     /** Both sides have several batches, so that the conditions run on vectors, unless that rule is off. */
     @ParameterizedTest
     @ValueSource(strings = {"", "EliminatePureCalls"})
+    @Tag("large")
     void inSeveralBatches(String excluded) {
         try (TestCluster cluster = TestCluster.of(
                 1, 2, directory, "evenkeel.default.parallelism", "1", "evenkeel.optimizer.excludedRules", excluded)) {

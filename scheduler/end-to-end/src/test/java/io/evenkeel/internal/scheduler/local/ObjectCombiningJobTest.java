@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole jobs whose rows are combined by functions of the user's own. */
+@Tag("large")
 final class ObjectCombiningJobTest {
 
     @TempDir(factory = MemoryDirectory.class)

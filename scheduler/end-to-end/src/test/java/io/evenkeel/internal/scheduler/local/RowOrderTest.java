@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Rows whose order is promised come in the same order whether memory was short or not, also where they are encoded in many
  * ways: what deals rows out by their places would else lose or double some when a map runs again (SPARK-23207).
  */
+@Tag("large")
 final class RowOrderTest {
 
     private static final int ROWS = Scale.of(24_000, 40_000);

@@ -143,6 +143,7 @@ class SampleTest {
 
     /** Rows that are told apart by what they are: of 2,000 there are 10 different ones. */
     @Test
+    @Tag("large")
     void equalRowsInNoCertainOrderAreDrawnOneByOne() {
         KeyedDataset<Long, Long> some = session.range(0, 200).keyBy(row -> row % 10);
         Dataset<Long> joined =
@@ -159,6 +160,7 @@ class SampleTest {
     }
 
     @Test
+    @Tag("large")
     void takenRowsAreAsLikelyEachAndComeInAnyOrder() {
         for (boolean withReplacement : List.of(false, true)) {
             Map<Long, Integer> counts = new TreeMap<>();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(240)
 @SuppressWarnings("NullAway") // functions may give null, which their type does not say
+@Tag("large")
 class ShuffledRecordsTest {
 
     @TempDir(factory = MemoryDirectory.class)

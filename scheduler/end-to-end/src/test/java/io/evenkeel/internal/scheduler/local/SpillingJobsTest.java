@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs whose data doesn't fit: each structure spills more than once, and the rows are those of an executor with plenty. */
+@Tag("large")
 final class SpillingJobsTest {
 
     private static final int ROWS = 16_000;

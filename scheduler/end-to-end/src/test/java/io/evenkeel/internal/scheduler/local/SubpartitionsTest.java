@@ -25,10 +25,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reducers that process subpartitions in turn return the same rows in the same partitions, with less memory. */
+@Tag("large")
 final class SubpartitionsTest {
 
     private static final long ROWS = 120_000;

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class TaskEndTest {
 
     /** SPARK-20250: a task killed while it spills was reported as out of memory. */
     @Test
+    @Tag("large")
     void aTaskKilledWhileItSpillsIsCancelled() throws Exception {
         Switch spilling = new Switch("spilling " + UUID.randomUUID());
         AskingBlockFiles files = new AskingBlockFiles(path -> {

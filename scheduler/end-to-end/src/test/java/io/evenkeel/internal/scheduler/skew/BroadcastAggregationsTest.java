@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Automatic broadcasts next to collections and aggregations, against streams. */
+@Tag("large")
 class BroadcastAggregationsTest {
     record Sale(int id, int shop, long cents) {}
 

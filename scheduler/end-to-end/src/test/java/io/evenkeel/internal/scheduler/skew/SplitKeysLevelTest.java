@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How level the partitions of a join are whose hot keys are split, whenever their number is said. */
+@Tag("large")
 final class SplitKeysLevelTest {
 
     private static final int ROWS = 80_000;
