@@ -12,6 +12,7 @@ import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
+import io.evenkeel.testing.SeedTest;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ class RandomPlansTest {
         try (TestCluster cluster = TestCluster.of(small, directory, settings.toArray(String[]::new));
                 EngineSession naive = naive()) {
             AtomicInteger refused = new AtomicInteger();
-            Seeds.each("RandomPlansTest#" + test, plans, seed -> {
+            SeedTest plan = seed -> {
                 try {
                     compare(
                             RandomPlan.ofWideKeys(cluster.session(), seed, WIDE),
@@ -164,12 +165,14 @@ class RandomPlansTest {
                     refused.incrementAndGet();
                 }
                 cluster.forgetEvents();
-            });
+            };
+            Seeds.untilCovered(
+                    "RandomPlansTest#" + test,
+                    plans,
+                    plan,
+                    () -> assertThat(cluster.spills()).as("spills").isGreaterThan(plans / 2));
             System.out.println(test + ": " + cluster.spills() + " spills, " + refused + " plans refused");
             assertThat(refused.get()).as("plans refused for lack of memory").isLessThanOrEqualTo(2 + plans / 50);
-            assertThat(Seeds.isReplay() || cluster.spills() > plans / 2)
-                    .as("spills")
-                    .isTrue();
         }
     }
 

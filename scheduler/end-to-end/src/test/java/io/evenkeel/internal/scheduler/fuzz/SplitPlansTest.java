@@ -11,6 +11,7 @@ import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Scale;
+import io.evenkeel.testing.SeedTest;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ class SplitPlansTest {
                     cluster.kill(started.executor());
                 }
             });
-            Seeds.each("SplitPlansTest#" + test, plans, seed -> {
+            SeedTest plan = seed -> {
                 Random random = new Random(seed);
                 startsBeforeKill.set(random.nextInt(8));
                 assertThat(RandomPlan.counted(collect(RandomPlan.of(cluster.session(), seed))))
@@ -114,11 +115,12 @@ class SplitPlansTest {
                         .filter(ended -> ended.problem().orElse(null) instanceof TaskProblem.ExecutorLost)
                         .count());
                 cluster.forgetEvents();
+            };
+            Seeds.untilCovered("SplitPlansTest#" + test, plans, plan, () -> {
+                assertThat(splits).as("splits").hasValueGreaterThan(plans);
+                assertThat(lost).as("lost attempts").hasPositiveValue();
             });
         }
         System.out.println(test + ": " + splits + " splits, " + lost + " attempts lost with their executor");
-        assertThat(Seeds.isReplay() || (splits.get() > plans && lost.get() > 0))
-                .as("splits and lost attempts")
-                .isTrue();
     }
 }
