@@ -244,7 +244,8 @@ final class LogBuilder {
 
         /** What an operator of the plan counted. */
         Task counted(int accumulator, long value) {
-            made = "{\"ID\":" + accumulator + ",\"Name\":\"number of output rows\",\"Update\":\"" + value + "\"}";
+            made += (made.isEmpty() ? "" : ",") + "{\"ID\":" + accumulator + ",\"Name\":\"rows\",\"Update\":\"" + value
+                    + "\"}";
             return this;
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
+import io.evenkeel.internal.skew.diagnosis.judge.RemedyKind;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
@@ -118,8 +119,13 @@ class SqlPlansTest {
 
     /** A typical task reads 16 MB. One has 20 times its rows, and the given size. */
     private static Remedy remedyOfSkewed(PlanText plan, String sparkVersion, long hotMegabytes) {
-        LogBuilder log =
-                new LogBuilder("join", sparkVersion).executor("1", "host1", 8).query(0, plan, 0, 1);
+        return remedyOfSkewed(plan, sparkVersion, hotMegabytes, 8);
+    }
+
+    private static Remedy remedyOfSkewed(PlanText plan, String sparkVersion, long hotMegabytes, int cores) {
+        LogBuilder log = new LogBuilder("join", sparkVersion)
+                .executor("1", "host1", cores)
+                .query(0, plan, 0, 1);
         for (int i = 0; i < 16; i++) {
             int share = i == 5 ? 20 : 1;
             log.task(1, i)
@@ -172,6 +178,79 @@ class SqlPlansTest {
         assertThat(remedyOfSkewed(join("Inner"), "4.2.0", hotMegabytes).sqlCode())
                 .contains("skewedPartitionThresholdInBytes = " + kilobytes + "k;")
                 .contains("advisoryPartitionSizeInBytes = " + kilobytes + "k;");
+    }
+
+    /** The operators follow the join, the first one first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        BroadcastHashJoin                  | false | false
+        HashAggregate; BroadcastHashJoin   | true  | true
+        BroadcastHashJoin; HashAggregate   | true  | true
+        SortMergeJoin                      | true  | false
+        Project; Window                    | true  | false
+        FlatMapGroupsInPandas              | true  | false
+        """)
+    void aSplitIsForcedIfAnyLaterOperatorNeedsThePartitioning(String operators, boolean isForced, boolean isCombined) {
+        PlanText plan = join("Inner");
+        for (String operator : operators.split("; ")) {
+            plan = PlanText.of(operator, operator + " [k#1]", plan);
+        }
+
+        String code = remedyOfSkewed(plan, "4.3.0", 320).sqlCode();
+        assertThat(code.contains("forceOptimizeSkewedJoin = true")).isEqualTo(isForced);
+        assertThat(code.contains("combineAdjacentAggregation = false")).isEqualTo(isCombined);
+    }
+
+    /** The side without the hot key has more rows in all tasks but one, and more rows in total. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Inner      | true  | SPLIT_HOT_KEYS | if(k <=> 'yourHotKey', pmod(hash(*), 100), 0)
+        Inner      | false | SPLIT_HOT_KEYS | if(id <=> 'yourHotKey', pmod(hash(*), 100), 0)
+        LeftOuter  | true  | SPLIT_HOT_KEYS | WHERE a.k IS NULL
+        RightOuter | false | SPLIT_HOT_KEYS | WHERE a.id IS NULL
+        LeftOuter  | false | FIND_KEYS      | count(*)
+        RightOuter | true  | FIND_KEYS      | count(*)
+        LeftSemi   | false | FIND_KEYS      | count(*)
+        """)
+    void onlyTheSideWithTheHotKeyIsSplit(String type, boolean isLeftHot, RemedyKind kind, String code) {
+        int hot = isLeftHot ? 10 : 11;
+        int other = isLeftHot ? 11 : 10;
+        PlanText join = PlanText.of(
+                "SortMergeJoin",
+                "SortMergeJoin [k#1], [id#4], " + type,
+                PlanText.of("Exchange", "Exchange hashpartitioning(k#1, 16), ENSURE_REQUIREMENTS")
+                        .with("records read=10"),
+                PlanText.of("Exchange", "Exchange hashpartitioning(id#4, 16), ENSURE_REQUIREMENTS")
+                        .with("records read=11"));
+        LogBuilder log = new LogBuilder("sides").executor("1", "host1", 8).query(0, join, 0, 1);
+        for (int i = 0; i < 16; i++) {
+            long rows = i == 5 ? 1_000_000 : 1_000;
+            log.task(1, i)
+                    .took(i == 5 ? 60_000 : 5_000)
+                    .read(rows + 100_000, 20 * (rows + 100_000))
+                    .counted(hot, rows)
+                    .counted(other, 100_000)
+                    .add();
+        }
+        Remedy remedy = Verdicts.stage(log.countedStage(1, 16, 0, 60_000, "[0]", hot + "=1015000", other + "=1600000")
+                        .end(61_000))
+                .remedy()
+                .orElseThrow();
+
+        assertThat(remedy.kind()).isEqualTo(kind);
+        assertThat(remedy.sqlCode()).contains(code);
+    }
+
+    @Test
+    void theSkewThresholdIsNotAboveATypicalTaskIfThereAreManyPerCore() {
+        PlanText read = PlanText.of(
+                "AQEShuffleRead",
+                "AQEShuffleRead coalesced",
+                join("Inner").below().get(0));
+        PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], Inner", read);
+
+        assertThat(remedyOfSkewed(join, "4.2.0", 999, 1).sqlCode())
+                .contains("skewedPartitionThresholdInBytes = 16384k;");
     }
 
     @ParameterizedTest

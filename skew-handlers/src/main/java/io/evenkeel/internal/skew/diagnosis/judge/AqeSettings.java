@@ -1,13 +1,12 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
-import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
-import io.evenkeel.internal.skew.diagnosis.plan.AggregateText;
+import io.evenkeel.internal.skew.diagnosis.plan.KeyConsumer;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The settings with which Spark's adaptive query execution (AQE) splits the skewed partitions of a stage. Immutable. */
 final class AqeSettings {
@@ -29,7 +28,7 @@ final class AqeSettings {
         this.facts = facts;
     }
 
-    /** Returns the size of a typical shuffle partition, before any coalescing. */
+    /** Returns the size of a typical task, or less if coalescing has left few tasks. */
     long usualKilobytes() {
         return kilobytes(usual(Distribution.of(facts.tasks().bytes())));
     }
@@ -64,7 +63,7 @@ final class AqeSettings {
 
     /** Returns whether an operator after the join relies on its partitioning; AQE then leaves skewed partitions whole. */
     private boolean needsSameKey() {
-        return afterJoin().anyMatch(node -> node.name().contains("Window") || isFinalAggregate(node));
+        return facts.plan().consumers().stream().anyMatch(KeyConsumer::needsPartitioning);
     }
 
     /**
@@ -73,26 +72,16 @@ final class AqeSettings {
      */
     private boolean aggregatesInOneStep() {
         return !BEFORE_4_3.matcher(application.sparkVersion()).matches()
-                && afterJoin()
-                        .filter(AggregateText::isAggregate)
-                        .reduce((later, earlier) -> earlier)
-                        .filter(this::isFinalAggregate)
-                        .isPresent();
+                && facts.plan().consumers().stream()
+                        .filter(consumer -> consumer != KeyConsumer.OTHER)
+                        .findFirst()
+                        .equals(Optional.of(KeyConsumer.FINAL_AGGREGATE));
     }
 
-    /** Returns the operators that follow the join, the last one first. */
-    private Stream<PlanNode> afterJoin() {
-        return facts.plan().nodes().stream().takeWhile(node -> !node.name().contains("Join"));
-    }
-
-    private boolean isFinalAggregate(PlanNode node) {
-        return AggregateText.isAggregate(node)
-                && !facts.plan().partialAggregates().contains(node);
-    }
-
+    /** After coalescing, the tasks may be too few for the cores. */
     private double usual(Distribution perTask) {
         boolean coalesced = facts.plan().partitioning().by() == PartitionedBy.ADAPTIVE;
-        return coalesced ? perTask.sum() / (4 * facts.cores()) : perTask.median();
+        return coalesced ? Math.min(perTask.median(), perTask.sum() / (4 * facts.cores())) : perTask.median();
     }
 
     private static long kilobytes(double bytes) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.HotKeyLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.log.PlanMetric;
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.log.ShuffleLog;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
@@ -98,6 +99,21 @@ final class Shuffles {
             }
         }
         return found;
+    }
+
+    /**
+     * Returns how many more rows than the mean the largest task read from each shuffle of a SQL stage: of a join the left
+     * side first. It is empty if these counts are missing or show no skew, or the largest task may not have ended.
+     */
+    static List<Long> excessRecords(StageFacts facts) {
+        StageLog stage = facts.stage();
+        List<Long> excess = facts.plan().nodes().stream()
+                .flatMapToLong(node -> node.accumulator(PlanMetric.RECORDS_READ).stream())
+                .mapToObj(read -> stage.mostRecordsRead(read)
+                        - stage.accumulated(read) / Math.max(1, facts.tasks().count()))
+                .toList();
+        double typical = Distribution.of(facts.tasks().records()).median();
+        return stage.succeeded() && excess.stream().anyMatch(records -> records > typical / 2) ? excess : List.of();
     }
 
     static Optional<WriterChoice> writer(ApplicationLog application, StageLog stage) {

@@ -129,11 +129,15 @@ final class SkewAdvice {
                 return join("broadcast", facts, sides).with("size", Words.bytes(Collections.min(sides)));
             }
         }
+        List<Long> excess = Shuffles.excessRecords(facts);
+        if (excess.size() == 2 && isRightFirst(type, excess) != (excess.get(1) > excess.get(0))) {
+            return new Advice("find-keys", facts); // neither AQE nor a salt can split the side that is not preserved
+        }
         Optional<String> hot = facts.hotKeys().stream().findFirst().map(HotKey::key);
         boolean nulls = outer
                 && hot.map("null"::equals).orElse(true)
                 && JoinKeys.of(join, false).nullsNeverMatch();
-        return join(nulls ? "null-keys" : "salted-join", facts, sides);
+        return join(nulls ? "null-keys" : "salted-join", facts, excess.isEmpty() ? sides : excess);
     }
 
     /** The rewrite keeps the result only if the keys are the whole condition. */
@@ -150,12 +154,16 @@ final class SkewAdvice {
         return small > 0 && small <= BROADCAST_BYTES && 4 * small <= Collections.max(sides);
     }
 
-    /** Names the sides so that {@code a} is the preserved side of a left or right join, and otherwise the larger one. */
+    /** Returns whether {@code a} is the right side. It is the preserved side if there is one, and otherwise the larger. */
+    private static boolean isRightFirst(String type, List<Long> sides) {
+        return type.equals("RightOuter")
+                || (type.matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
+    }
+
+    /** Fills in an entry for a join whose sides have these sizes, in the measure that matters to the entry. */
     private Advice join(String name, StageFacts facts, List<Long> sides) {
         JoinText join = JoinText.of(facts.plan().detail());
-        boolean swapped = join.type().equals("RightOuter")
-                || (join.type().matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
-        JoinKeys keys = JoinKeys.of(join, swapped);
+        JoinKeys keys = JoinKeys.of(join, isRightFirst(join.type(), sides));
         List<String> own = keys.own();
         JoinNames names = switch (join.type()) {
             case "LeftOuter", "RightOuter" -> new JoinNames("left", "LEFT JOIN", "leftOuterJoin");

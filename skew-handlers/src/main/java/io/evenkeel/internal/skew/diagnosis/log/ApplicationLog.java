@@ -33,7 +33,7 @@ public final class ApplicationLog {
     private final List<PlanChange> planChanges = new ArrayList<>();
     private final Map<String, Integer> executorNumbers = new HashMap<>();
     private final Map<Long, Long> driverMetrics = new HashMap<>();
-    private final RowMakers rowMakers = new RowMakers();
+    private final RowCounters rowCounters = new RowCounters();
     private final Endings endings = new Endings();
     private final ApplicationDetails details = new ApplicationDetails();
 
@@ -88,7 +88,7 @@ public final class ApplicationLog {
         boolean fits = planNodes + execution.nodes().size() <= MAX_PLAN_NODES;
         List<PlanNode> nodes = fits ? execution.nodes() : List.of();
         planNodes += nodes.size();
-        nodes.forEach(rowMakers::add);
+        nodes.forEach(rowCounters::add);
         sql.put(execution.id(), new SqlExecution(execution.id(), execution.description(), nodes, execution.adaptive()));
     }
 
@@ -99,8 +99,8 @@ public final class ApplicationLog {
         }
     }
 
-    RowMakers rowMakers() {
-        return rowMakers;
+    RowCounters rowCounters() {
+        return rowCounters;
     }
 
     /** Notes a time at which the application was still alive. */

@@ -188,11 +188,11 @@ final class EventReader {
         }
         return switch (event) {
             case "SparkListenerTaskEnd" -> {
-                TaskEnd task = taskEnds.read(cursor, application.rowMakers());
+                TaskEnd task = taskEnds.read(cursor, application.rowCounters());
                 yield () -> add(task);
             }
             case "SparkListenerTaskStart" -> {
-                TaskEnd task = taskEnds.read(cursor, application.rowMakers());
+                TaskEnd task = taskEnds.read(cursor, application.rowCounters());
                 yield () -> start(task);
             }
             case "SparkListenerStageSubmitted", "SparkListenerStageCompleted" -> readStage(cursor);
@@ -210,7 +210,7 @@ final class EventReader {
 
     private Runnable readOther(String event, JsonCursor cursor) {
         if (event.equals("io.evenkeel.event.TaskProgress")) {
-            TaskEnd task = taskEnds.read(cursor, application.rowMakers());
+            TaskEnd task = taskEnds.read(cursor, application.rowCounters());
             return () ->
                     application.stage(task.stageId, task.stageAttempt).progress(task.taskId, task.measures.clone());
         }

@@ -7,4 +7,8 @@ package io.evenkeel.internal.skew.diagnosis.log;
  * @param name such as {@code number of output rows}
  * @param type what it counts: {@code sum}, {@code size}, {@code timing} (milliseconds), {@code nsTiming} or {@code average}
  */
-public record PlanMetric(long accumulator, String name, String type) {}
+public record PlanMetric(long accumulator, String name, String type) {
+
+    /** The name of the metric that counts the rows read from an exchange. */
+    public static final String RECORDS_READ = "records read";
+}

@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.log;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ public final class StageLog {
     private final List<FailedTask> failures = new ArrayList<>();
     private final int[] outcomes = new int[TaskOutcome.values().length];
     private final Map<Long, StartedTask> running = new LinkedHashMap<>();
+    private final Map<Long, Long> mostRecordsRead = new HashMap<>();
     private int speculative;
     private int speculativeWins;
     private int repeated;
@@ -89,6 +91,7 @@ public final class StageLog {
         if (accumulators.length == 0) {
             accumulators = task.accumulators();
         }
+        task.exchangeRecords.forEach((accumulator, records) -> mostRecordsRead.merge(accumulator, records, Math::max));
         TaskOutcome outcome = task.outcome();
         outcomes[outcome.ordinal()]++;
         speculative += task.speculative ? 1 : 0;
@@ -170,6 +173,11 @@ public final class StageLog {
     public long accumulated(long accumulator) {
         int place = Arrays.binarySearch(accumulators, accumulator);
         return place < 0 || place >= accumulated.length ? 0 : accumulated[place];
+    }
+
+    /** Returns the most rows that one task read from an exchange, by its {@link PlanMetric#RECORDS_READ}; 0 if unknown. */
+    public long mostRecordsRead(long accumulator) {
+        return mostRecordsRead.getOrDefault(accumulator, 0L);
     }
 
     public List<RddInfo> rdds() {

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /** One task end while it is read; reused for the next one. Confined to the parser. */
 @SuppressWarnings("EnumOrdinal") // compact columns are stored by ordinal, within one run only
@@ -23,6 +25,9 @@ final class TaskEnd {
     ErrorText error = ErrorText.NONE;
 
     final long[] measures = new long[Measure.values().length];
+    /** The rows read from each exchange of a SQL plan, by the id of its accumulator. */
+    final Map<Long, Long> exchangeRecords = new HashMap<>();
+
     private long[] accumulators = new long[64];
     private int accumulatorCount;
 
@@ -43,6 +48,7 @@ final class TaskEnd {
         problem = "";
         error = ErrorText.NONE;
         Arrays.fill(measures, 0);
+        exchangeRecords.clear();
         accumulatorCount = 0;
     }
 

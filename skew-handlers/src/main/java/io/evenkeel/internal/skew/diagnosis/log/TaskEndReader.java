@@ -9,7 +9,7 @@ final class TaskEndReader {
 
     private final boolean detailed;
     private final TaskEnd task = new TaskEnd();
-    private RowMakers makers = new RowMakers();
+    private RowCounters counters = new RowCounters();
 
     /**
      * @param detailed whether to read measures that only the web UI shows
@@ -21,11 +21,11 @@ final class TaskEndReader {
     /**
      * Reads the fields of an event whose object was entered, also those of a start; the result is valid until the next call.
      *
-     * @param rowMakers accumulators whose counts are wanted
+     * @param rowCounters accumulators whose counts are wanted
      */
-    TaskEnd read(JsonCursor json, RowMakers rowMakers) {
+    TaskEnd read(JsonCursor json, RowCounters rowCounters) {
         task.clear();
-        makers = rowMakers;
+        counters = rowCounters;
         while (json.nextField()) {
             switch (json.name()) {
                 case "Stage ID" -> task.stageId = json.count(-1);
@@ -112,17 +112,21 @@ final class TaskEndReader {
             long id = -1;
             boolean makes = false;
             boolean keeps = false;
+            boolean reads = false;
             while (json.nextField()) {
                 if (json.name().equals("ID")) {
                     id = json.number(-1);
-                    makes = makers.made().contains(id);
-                    keeps = makers.kept().contains(id);
+                    makes = counters.made().contains(id);
+                    keeps = counters.kept().contains(id);
+                    reads = counters.read().contains(id);
                     task.addAccumulator(id);
+                } else if (json.name().equals("Update") && reads) {
+                    task.exchangeRecords.put(id, json.number());
                 } else if (json.name().equals("Update") && (makes || keeps)) {
                     Measure measure = makes ? Measure.MADE_RECORDS : Measure.KEPT_RECORDS;
                     task.set(measure, Math.max(task.get(measure), json.number()));
                 }
-                if (id >= 0 && !makes && !keeps) {
+                if (id >= 0 && !makes && !keeps && !reads) {
                     json.leaveObject();
                     break;
                 }

@@ -51,17 +51,22 @@ final class SqlPlan {
                 query.description(),
                 partitioning,
                 nodes,
-                places.stream()
-                        .filter(this::isPartialAggregate)
-                        .map(fragments::node)
-                        .toList(),
+                consumersOf(reader.node),
                 fragments.lineage(places.get(0)),
                 write(nodes)));
     }
 
-    private boolean isPartialAggregate(int place) {
-        return AggregateText.isPartial(
-                fragments.node(place), fragments.outputOf(place).map(exchange -> new ExchangeText(exchange.text())));
+    private List<KeyConsumer> consumersOf(PlanNode node) {
+        List<KeyConsumer> consumers = new ArrayList<>();
+        Optional<Integer> above = fragments.above(query.nodes().indexOf(node));
+        while (above.isPresent()) {
+            int place = above.get();
+            Optional<ExchangeText> output =
+                    fragments.outputOf(place).map(exchange -> new ExchangeText(exchange.text()));
+            KeyConsumer.of(fragments.node(place), output).ifPresent(consumers::add);
+            above = fragments.above(place);
+        }
+        return consumers;
     }
 
     /**

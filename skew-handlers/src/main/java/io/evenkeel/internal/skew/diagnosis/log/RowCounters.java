@@ -3,17 +3,18 @@ package io.evenkeel.internal.skew.diagnosis.log;
 import java.util.Locale;
 
 /**
- * The accumulators that count the output rows of operators that change the row count. Confined to one thread.
+ * The accumulators of SQL operators whose row counts are read for every task. Confined to one thread.
  *
- * @param made those of joins, {@code explode} and the like, which can add rows
- * @param kept those of filters, which remove rows
+ * @param made the output of joins, {@code explode} and the like, which can add rows
+ * @param kept the output of filters, which remove rows
+ * @param read the rows that are read from an exchange
  */
-record RowMakers(LongSet made, LongSet kept) {
+record RowCounters(LongSet made, LongSet kept, LongSet read) {
 
     private static final String OUTPUT_ROWS = "number of output rows";
 
-    RowMakers() {
-        this(new LongSet(), new LongSet());
+    RowCounters() {
+        this(new LongSet(), new LongSet(), new LongSet());
     }
 
     void add(PlanNode node) {
@@ -27,6 +28,8 @@ record RowMakers(LongSet made, LongSet kept) {
             node.accumulator(OUTPUT_ROWS).ifPresent(made::add);
         } else if (name.equals("filter") || name.equals("gpufilter")) {
             node.accumulator(OUTPUT_ROWS).ifPresent(kept::add);
+        } else {
+            node.accumulator(PlanMetric.RECORDS_READ).ifPresent(read::add);
         }
     }
 }
