@@ -98,9 +98,9 @@
     <test.groups/>
     <!-- Short tests end before the C2 compiler pays off. The long suites use it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
-    <!-- Each fork has to load and compile the same classes, so only modules with many tests use more than one. -->
+    <!-- Each fork has to load and compile the same classes, so only engine-core, which is built alone, uses two. -->
     <test.forks>1</test.forks>
-    <test.largeModuleForks>2</test.largeModuleForks>
+    <test.coreForks>2</test.coreForks>
     <!-- Whether tests with the tag scaled run at their full size. -->
     <test.fullSize>false</test.fullSize>
     <!-- A test that takes longer fails with a thread dump. -->
@@ -676,7 +676,7 @@
         <!-- As in bin/evenkeel, loading classes causes no full collections, and Netty does not load the flight recorder. -->
         <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Dio.netty.jfr.enabled=false</test.jit>
         <!-- Each fork would start its own server. -->
-        <test.largeModuleForks>1</test.largeModuleForks>
+        <test.coreForks>1</test.coreForks>
         <test.excludedGroups>${test.longGroups}</test.excludedGroups>
       </properties>
     </profile>
@@ -694,7 +694,7 @@
         <test.jit/>
         <test.fullSize>true</test.fullSize>
         <test.timeout>6 h</test.timeout>
-        <test.largeModuleForks>1</test.largeModuleForks>
+        <test.coreForks>1</test.coreForks>
         <test.excludedGroups/>
       </properties>
     </profile>

@@ -13,7 +13,7 @@
   <name>Evenkeel: engine core</name>
 
   <properties>
-    <test.forks>${test.largeModuleForks}</test.forks>
+    <test.forks>${test.coreForks}</test.forks>
   </properties>
 
   <dependencies>

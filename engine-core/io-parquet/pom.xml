@@ -19,7 +19,6 @@
     <brotli.version>0.1.2</brotli.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
-    <test.forks>${test.largeModuleForks}</test.forks>
   </properties>
 
   <dependencies>

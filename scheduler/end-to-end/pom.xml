@@ -16,7 +16,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.forks>${test.largeModuleForks}</test.forks>
   </properties>
 
   <dependencies>
