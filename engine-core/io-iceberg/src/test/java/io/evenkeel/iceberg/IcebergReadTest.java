@@ -49,9 +49,11 @@ import org.apache.iceberg.mapping.MappingUtil;
 import org.apache.iceberg.mapping.NameMappingParser;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Schema evolution, time travel, pruning, deletes and what is rejected. */
+@Tag("large")
 class IcebergReadTest extends TableFixture {
 
     record Place(@Nullable String city, int zip) {}

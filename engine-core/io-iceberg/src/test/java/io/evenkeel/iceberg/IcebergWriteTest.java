@@ -26,9 +26,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Save modes, upserts, file sizes, reruns and concurrent writers. */
+@Tag("large")
 class IcebergWriteTest extends TableFixture {
 
     record Sale(long id, @Nullable String shop, @Nullable String note) {}

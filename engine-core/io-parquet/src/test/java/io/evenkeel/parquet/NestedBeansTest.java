@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Jobs on beans that hold other beans give the results of plain Java, with pruned columns and in batches. */
 @SuppressWarnings({"NullAway", "NullAway.Init"}) // the fields of beans may be null
 @Tag("scaled")
+@Tag("large")
 final class NestedBeansTest {
     private static final int SALES = Scale.of(8_000, 20_000);
     private static final int PRODUCTS = 50;

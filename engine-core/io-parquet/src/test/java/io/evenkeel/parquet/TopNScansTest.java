@@ -19,11 +19,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bound of a top-n filters a scan, unless a function in between could tell. */
 @SuppressWarnings("NullAway") // a sort field may be null
+@Tag("large")
 final class TopNScansTest {
 
     private static final int ROWS = 250_000;

@@ -50,10 +50,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rows that are written from columns give the same files as rows that are written as objects. */
+@Tag("large")
 class BatchWritingTest {
     private static final List<String> TEXTS = List.of(
             "",

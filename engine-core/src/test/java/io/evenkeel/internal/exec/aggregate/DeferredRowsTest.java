@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists that are collected one hash partition at a time have the values of their keys in order. */
 @SuppressWarnings("NullAway") // keys and values may be null
+@Tag("large")
 final class DeferredRowsTest {
     private static final int ROWS = 200_000;
     private static final int KEYS = 1_000;

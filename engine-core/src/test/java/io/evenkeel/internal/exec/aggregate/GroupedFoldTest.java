@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The compiled functions of {@code aggregateByKey} and {@code combineByKey} give the results of calling them. */
 @SuppressWarnings({"NullAway", "NullAway.Init"}) // fields may be null
 @Tag("scaled")
+@Tag("large")
 final class GroupedFoldTest {
     private static final int ROWS = Scale.of(15_000, 30_000);
 

@@ -29,11 +29,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Selections that keep their rows in columns agree with the reduce function on objects. */
 @SuppressWarnings("NullAway") // values and ranks may be null
+@Tag("large")
 final class GroupedSelectionTest {
 
     private record Version(Instant time, String text) {}

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The largest rows that are kept in columns are those that the combiner retains as objects, ties included. */
 @SuppressWarnings("NullAway") // components may be null
+@Tag("large")
 final class GroupedTopRowsTest {
     private static final long PLENTY = 1L << 28;
 

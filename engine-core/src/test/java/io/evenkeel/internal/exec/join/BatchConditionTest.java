@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the matches of conditions with those of a nested loop, and checks whether they were found on vectors. */
 @SuppressWarnings("NullAway") // times may be null
+@Tag("large")
 final class BatchConditionTest {
 
     private static final AtomicInteger CALLS = new AtomicInteger();

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wherever an append or a dynamic partition overwrite stops, readers get the old table or the new one. */
+@Tag("large")
 class TableUpdateCrashTest {
 
     private static final RowFormat<String> FORMAT = new TextFormat<>(UTF_8.name(), Malformed.REPLACE);

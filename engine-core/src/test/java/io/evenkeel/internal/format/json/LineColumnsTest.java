@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever bytes stand in a file, and whichever components are looked at, columns have what the parser gives. */
+@Tag("large")
 class LineColumnsTest {
 
     private static final String MARKS = "\"\",:{}[]\r\n\t\\\\.-+e0 u\u00a2";

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans on rows in columns give what {@link NaiveRunner} gives row by row, with every writer, skew and little memory. */
+@Tag("large")
 class RandomTablePlansTest {
     @TempDir(factory = MemoryDirectory.class)
     private Path directory;

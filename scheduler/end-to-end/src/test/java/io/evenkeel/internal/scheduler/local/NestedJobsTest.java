@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Jobs that functions have other threads run, and wait for, while their own tasks hold all slots. */
 @Timeout(120)
+@Tag("large")
 class NestedJobsTest {
 
     /** What functions reach by a static field, as programs do, by the name of the test's directory. */

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A seed gives the same rows however many tasks run at a time, and with them how many partitions there are. */
+@Tag("large")
 class SameSampleTest {
 
     private static final int ROWS = 3000;

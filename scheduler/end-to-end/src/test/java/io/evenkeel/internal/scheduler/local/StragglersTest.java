@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which running tasks are split and which are not, and what a split reports. */
+@Tag("large")
 class StragglersTest {
 
     private static final String[] FORCED = {"evenkeel.stragglers.forcedRows", "50", "evenkeel.default.parallelism", "1"
