@@ -96,6 +96,8 @@
     <test.longGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.longGroups>
     <test.excludedGroups>integration,large,${test.longGroups}</test.excludedGroups>
     <test.groups/>
+    <!-- The Maven option that selects these groups, for the command that replays a failed seed. -->
+    <test.groupsOption/>
     <!-- Short tests end before the C2 compiler pays off. The long suites use it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <!-- Each fork has to load and compile the same classes, so only engine-core, which is built alone, uses two. -->
@@ -538,6 +540,7 @@
           <systemPropertyVariables>
             <evenkeel.root>${maven.multiModuleProjectDirectory}</evenkeel.root>
             <jdk17.home>${jdk17.home}</jdk17.home>
+            <evenkeel.test.groupsOption>${test.groupsOption}</evenkeel.test.groupsOption>
             <evenkeel.test.fullSize>${test.fullSize}</evenkeel.test.fullSize>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -672,6 +675,7 @@
       </modules>
       <properties>
         <test.groups>integration,large</test.groups>
+        <test.groupsOption>-Pintegration</test.groupsOption>
         <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <!-- As in bin/evenkeel, loading classes causes no full collections, and Netty does not load the flight recorder. -->
         <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Dio.netty.jfr.enabled=false</test.jit>
@@ -690,6 +694,7 @@
       </activation>
       <properties>
         <test.groups>${suite}</test.groups>
+        <test.groupsOption>-Dsuite=${suite}</test.groupsOption>
         <test.oldSparkJvm>${jdk17.home}/bin/java</test.oldSparkJvm>
         <test.jit/>
         <test.fullSize>true</test.fullSize>

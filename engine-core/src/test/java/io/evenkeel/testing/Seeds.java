@@ -66,7 +66,8 @@ public final class Seeds {
     }
 
     private static String command(String testClass, long seed) {
-        return "mvn -B -o -pl " + module() + " -am -Dtest='" + testClass
+        String maven = ("mvn -B -o " + System.getProperty("evenkeel.test.groupsOption", "")).strip();
+        return maven + " -pl " + module() + " -am -Dtest='" + testClass
                 + "' -Dsurefire.failIfNoSpecifiedTests=false -D" + PROPERTY + "=" + seed + " test";
     }
 
