@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
-import io.evenkeel.internal.skew.diagnosis.judge.RemedyKind;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,9 +112,16 @@ class SqlPlansTest {
     }
 
     private static PlanText join(String type) {
-        return plan(
-                "Exchange hashpartitioning(k#1, 16), ENSURE_REQUIREMENTS",
-                PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], " + type));
+        return join("[k#1], [k#4], " + type, shuffle("k#1", READ), shuffle("k#4", 12));
+    }
+
+    private static PlanText join(String arguments, PlanText left, PlanText right) {
+        return PlanText.of("SortMergeJoin", "SortMergeJoin " + arguments, left, right);
+    }
+
+    private static PlanText shuffle(String key, int recordsRead) {
+        return PlanText.of("Exchange", "Exchange hashpartitioning(" + key + ", 16), ENSURE_REQUIREMENTS")
+                .with("records read=" + recordsRead);
     }
 
     /** A typical task reads 16 MB. One has 20 times its rows, and the given size. */
@@ -201,53 +208,66 @@ class SqlPlansTest {
         assertThat(code.contains("combineAdjacentAggregation = false")).isEqualTo(isCombined);
     }
 
-    /** The side without the hot key has more rows in all tasks but one, and more rows in total. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        Inner      | true  | SPLIT_HOT_KEYS | if(k <=> 'yourHotKey', pmod(hash(*), 100), 0)
-        Inner      | false | SPLIT_HOT_KEYS | if(id <=> 'yourHotKey', pmod(hash(*), 100), 0)
-        LeftOuter  | true  | SPLIT_HOT_KEYS | WHERE a.k IS NULL
-        RightOuter | false | SPLIT_HOT_KEYS | WHERE a.id IS NULL
-        LeftOuter  | false | FIND_KEYS      | count(*)
-        RightOuter | true  | FIND_KEYS      | count(*)
-        LeftSemi   | false | FIND_KEYS      | count(*)
-        """)
-    void onlyTheSideWithTheHotKeyIsSplit(String type, boolean isLeftHot, RemedyKind kind, String code) {
-        int hot = isLeftHot ? 10 : 11;
-        int other = isLeftHot ? 11 : 10;
-        PlanText join = PlanText.of(
-                "SortMergeJoin",
-                "SortMergeJoin [k#1], [id#4], " + type,
-                PlanText.of("Exchange", "Exchange hashpartitioning(k#1, 16), ENSURE_REQUIREMENTS")
-                        .with("records read=10"),
-                PlanText.of("Exchange", "Exchange hashpartitioning(id#4, 16), ENSURE_REQUIREMENTS")
-                        .with("records read=11"));
-        LogBuilder log = new LogBuilder("sides").executor("1", "host1", 8).query(0, join, 0, 1);
+    /** Of the shuffles with the accumulators 10 to 12, the hot one has the fewest rows in all tasks but one, and in total. */
+    private static Remedy remedyOfHotInput(PlanText plan, int hot) {
+        LogBuilder log = new LogBuilder("sides").executor("1", "host1", 8).query(0, plan, 0, 1);
         for (int i = 0; i < 16; i++) {
             long rows = i == 5 ? 1_000_000 : 1_000;
-            log.task(1, i)
-                    .took(i == 5 ? 60_000 : 5_000)
-                    .read(rows + 100_000, 20 * (rows + 100_000))
-                    .counted(hot, rows)
-                    .counted(other, 100_000)
-                    .add();
+            LogBuilder.Task task =
+                    log.task(1, i).took(i == 5 ? 60_000 : 5_000).read(rows + 200_000, 20 * (rows + 200_000));
+            for (int input = 10; input <= 12; input++) {
+                task.counted(input, input == hot ? rows : 100_000);
+            }
+            task.add();
         }
-        Remedy remedy = Verdicts.stage(log.countedStage(1, 16, 0, 60_000, "[0]", hot + "=1015000", other + "=1600000")
-                        .end(61_000))
+        String[] totals = IntStream.rangeClosed(10, 12)
+                .mapToObj(input -> input + (input == hot ? "=1015000" : "=1600000"))
+                .toArray(String[]::new);
+        return Verdicts.stage(log.countedStage(1, 16, 0, 60_000, "[0]", totals).end(61_000))
                 .remedy()
                 .orElseThrow();
+    }
 
-        assertThat(remedy.kind()).isEqualTo(kind);
-        assertThat(remedy.sqlCode()).contains(code);
+    /** The stage joins the shuffles 10 and 11, and then their result and shuffle 12. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Inner      | Inner     | 10 | true  | JOIN (SELECT *, explode(if(id <=>
+        Inner      | Inner     | 11 | true  | JOIN (SELECT *, explode(if(k <=>
+        Inner      | Inner     | 12 | false | ON a.last = b.k AND
+        LeftOuter  | Inner     | 10 | true  | WHERE a.k IS NULL
+        RightOuter | Inner     | 11 | true  | WHERE a.id IS NULL
+        LeftOuter  | LeftOuter | 11 | false | SELECT id, count(*)
+        RightOuter | Inner     | 10 | false | SELECT k, count(*)
+        LeftSemi   | Inner     | 11 | false | SELECT id, count(*)
+        FullOuter  | Inner     | 11 | false | SELECT id, count(*)
+        Inner      | LeftOuter | 12 | false | SELECT last, count(*)
+        """)
+    void theAdviceIsForTheInputWithTheHotKey(String first, String second, int hot, boolean hasAqe, String code) {
+        PlanText inner = join("[k#1], [id#4], " + first, shuffle("k#1", 10), shuffle("id#4", 11));
+
+        Remedy remedy = remedyOfHotInput(join("[k#1], [last#7], " + second, inner, shuffle("last#7", 12)), hot);
+
+        assertThat(remedy.sqlCode()).contains(code).doesNotContain("${");
+        assertThat(remedy.sqlCode().contains("skewJoin.enabled")).isEqualTo(hasAqe);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Sort, true", "HashAggregate, false", "Window, false"})
+    void aqeIsAdvisedOnlyIfBothSidesComeFromShuffles(String operator, boolean hasAqe) {
+        PlanText other = PlanText.of(operator, operator, shuffle("id#4", 11));
+
+        Remedy remedy = remedyOfHotInput(join("[k#1], [id#4], Inner", shuffle("k#1", 10), other), 10);
+
+        assertThat(remedy.sqlCode()).contains("a.skew_salt = b.skew_salt");
+        assertThat(remedy.sqlCode().contains("SET ")).isEqualTo(hasAqe);
+        assertThat(remedy.limits().stream().anyMatch(limit -> limit.startsWith("AQE cannot split")))
+                .isEqualTo(!hasAqe);
     }
 
     @Test
     void theSkewThresholdIsNotAboveATypicalTaskIfThereAreManyPerCore() {
-        PlanText read = PlanText.of(
-                "AQEShuffleRead",
-                "AQEShuffleRead coalesced",
-                join("Inner").below().get(0));
-        PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [k#4], Inner", read);
+        PlanText read = PlanText.of("AQEShuffleRead", "AQEShuffleRead coalesced", shuffle("k#1", READ));
+        PlanText join = join("[k#1], [k#4], Inner", read, shuffle("k#4", 12));
 
         assertThat(remedyOfSkewed(join, "4.2.0", 999, 1).sqlCode())
                 .contains("skewedPartitionThresholdInBytes = 16384k;");

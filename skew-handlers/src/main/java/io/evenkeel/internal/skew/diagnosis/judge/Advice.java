@@ -35,9 +35,7 @@ final class Advice {
         this.name = name;
         this.callSite = facts.plan().callSite();
         List<String> keys = columns(facts.plan().partitioning().keys());
-        with("k", keys.get(0)).with("keys", String.join(", ", keys));
-        with("quotedKeys", keys.stream().map(key -> '"' + key + '"').collect(Collectors.joining(", ")));
-        with("cols", keys.stream().map(key -> "col(\"" + key + "\")").collect(Collectors.joining(", ")));
+        withKeys(facts.plan().partitioning().keys());
         Optional<String> hot = hotKey(facts);
         boolean isNull = hot.filter("null"::equals).isPresent();
         with("hot", isNull ? "NULL" : "'" + hot.filter(key -> keys.size() == 1).orElse("yourHotKey") + "'");
@@ -74,6 +72,14 @@ final class Advice {
     Advice with(String variable, Object value) {
         values.put(variable, value.toString());
         return this;
+    }
+
+    /** Sets the key columns from the expressions of a plan. */
+    Advice withKeys(List<String> expressions) {
+        List<String> keys = columns(expressions);
+        with("k", keys.get(0)).with("keys", String.join(", ", keys));
+        with("quotedKeys", keys.stream().map(key -> '"' + key + '"').collect(Collectors.joining(", ")));
+        return with("cols", keys.stream().map(key -> "col(\"" + key + "\")").collect(Collectors.joining(", ")));
     }
 
     Advice with(WindowText window) {

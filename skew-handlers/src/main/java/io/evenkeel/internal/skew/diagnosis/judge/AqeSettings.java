@@ -47,32 +47,28 @@ final class AqeSettings {
     }
 
     /** Returns the statements that this join needs at a target size, besides those that every join needs. */
-    String moreForJoin(long kilobytes) {
+    String moreForJoin(long kilobytes, List<KeyConsumer> consumers) {
         List<String> settings = new ArrayList<>();
         if (kilobytes < MIN_COALESCED_KILOBYTES) {
             settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + kilobytes + "k;");
         }
-        if (needsSameKey()) {
+        // AQE leaves skewed partitions whole if a later operator relies on the partitioning.
+        if (consumers.stream().anyMatch(KeyConsumer::needsPartitioning)) {
             settings.add("SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;");
         }
-        if (aggregatesInOneStep()) {
+        if (aggregatesInOneStep(consumers)) {
             settings.add("SET spark.sql.execution.combineAdjacentAggregation = false;");
         }
         return String.join("\n", settings);
-    }
-
-    /** Returns whether an operator after the join relies on its partitioning; AQE then leaves skewed partitions whole. */
-    private boolean needsSameKey() {
-        return facts.plan().consumers().stream().anyMatch(KeyConsumer::needsPartitioning);
     }
 
     /**
      * Returns whether the first aggregation of the join's rows has no partial step, as from Spark 4.3 on if it is by the join's key.
      * The shuffle that AQE adds after a split would then bring all rows of the hot key together again.
      */
-    private boolean aggregatesInOneStep() {
+    private boolean aggregatesInOneStep(List<KeyConsumer> consumers) {
         return !BEFORE_4_3.matcher(application.sparkVersion()).matches()
-                && facts.plan().consumers().stream()
+                && consumers.stream()
                         .filter(consumer -> consumer != KeyConsumer.OTHER)
                         .findFirst()
                         .equals(Optional.of(KeyConsumer.FINAL_AGGREGATE));

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /** The descriptions and code of all remedies, from {@code remedies.txt}, which describes its format. Immutable. */
 final class RemedyCatalog {
 
+    private static final Pattern CONDITIONAL_LINE = Pattern.compile("(?m)^\\$\\{if (\\w+)} (.*)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern SET = Pattern.compile("(?m)^SET (\\S+) = (\\S*);");
     private static final String ORDER_WARNING =
@@ -122,7 +123,10 @@ final class RemedyCatalog {
     }
 
     private static String fill(String text, Map<String, String> values) {
-        return VARIABLE.matcher(text)
+        String chosen = CONDITIONAL_LINE
+                .matcher(text)
+                .replaceAll(line -> values.containsKey(line.group(1)) ? Matcher.quoteReplacement(line.group(2)) : "");
+        return VARIABLE.matcher(chosen)
                 .replaceAll(match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), "")))
                 .replaceAll("\n+", "\n")
                 .strip();

@@ -7,6 +7,7 @@ import io.evenkeel.internal.skew.diagnosis.log.PlanMetric;
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.log.ShuffleLog;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
+import io.evenkeel.internal.skew.diagnosis.plan.JoinInput;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,18 +103,22 @@ final class Shuffles {
     }
 
     /**
-     * Returns how many more rows than the mean the largest task read from each shuffle of a SQL stage: of a join the left
-     * side first. It is empty if these counts are missing or show no skew, or the largest task may not have ended.
+     * Returns the join input of which the largest task read the most rows beyond the mean. It is empty if these counts are
+     * missing or show no skew, or the largest task may not have ended.
      */
-    static List<Long> excessRecords(StageFacts facts) {
-        StageLog stage = facts.stage();
-        List<Long> excess = facts.plan().nodes().stream()
-                .flatMapToLong(node -> node.accumulator(PlanMetric.RECORDS_READ).stream())
-                .mapToObj(read -> stage.mostRecordsRead(read)
-                        - stage.accumulated(read) / Math.max(1, facts.tasks().count()))
-                .toList();
+    static Optional<JoinInput> skewedInput(StageFacts facts) {
         double typical = Distribution.of(facts.tasks().records()).median();
-        return stage.succeeded() && excess.stream().anyMatch(records -> records > typical / 2) ? excess : List.of();
+        return facts.plan().joinInputs().stream()
+                .max(Comparator.comparingLong(input -> excessRecords(facts, input)))
+                .filter(input -> facts.stage().succeeded() && excessRecords(facts, input) > typical / 2);
+    }
+
+    private static long excessRecords(StageFacts facts, JoinInput input) {
+        StageLog stage = facts.stage();
+        return input.exchange().accumulator(PlanMetric.RECORDS_READ).stream()
+                .map(read -> stage.mostRecordsRead(read)
+                        - stage.accumulated(read) / Math.max(1, facts.tasks().count()))
+                .sum();
     }
 
     static Optional<WriterChoice> writer(ApplicationLog application, StageLog stage) {

@@ -141,6 +141,19 @@ final class PlanFragments {
         return parent < 0 || fragments[parent] != fragments[place] ? Optional.empty() : Optional.of(parent);
     }
 
+    /** Returns the operators of the same stage that the rows of an operator pass through, in that order. */
+    List<Integer> ancestors(int place) {
+        List<Integer> ancestors = new ArrayList<>();
+        for (Optional<Integer> next = above(place); next.isPresent(); next = above(next.get())) {
+            ancestors.add(next.get());
+        }
+        return ancestors;
+    }
+
+    boolean isFirstChild(int place) {
+        return below(nodes.get(place).parent()) == place;
+    }
+
     /** Returns the exchange that an operator writes to, if there is no other operator in between. */
     Optional<PlanNode> outputOf(int place) {
         int parent = nodes.get(place).parent();

@@ -51,22 +51,9 @@ final class SqlPlan {
                 query.description(),
                 partitioning,
                 nodes,
-                consumersOf(reader.node),
+                new JoinInputs(fragments).of(places),
                 fragments.lineage(places.get(0)),
                 write(nodes)));
-    }
-
-    private List<KeyConsumer> consumersOf(PlanNode node) {
-        List<KeyConsumer> consumers = new ArrayList<>();
-        Optional<Integer> above = fragments.above(query.nodes().indexOf(node));
-        while (above.isPresent()) {
-            int place = above.get();
-            Optional<ExchangeText> output =
-                    fragments.outputOf(place).map(exchange -> new ExchangeText(exchange.text()));
-            KeyConsumer.of(fragments.node(place), output).ifPresent(consumers::add);
-            above = fragments.above(place);
-        }
-        return consumers;
     }
 
     /**
@@ -105,9 +92,8 @@ final class SqlPlan {
         PlanNode exchange = fragments.exchangeAt(place).orElseThrow();
         ExchangeText text = new ExchangeText(exchange.text());
         if (!text.isProgram() && !text.isRebalance()) {
-            Optional<Integer> above = fragments.above(place);
-            while (above.isPresent()) {
-                PlanNode node = fragments.node(above.get());
+            for (int above : fragments.ancestors(place)) {
+                PlanNode node = fragments.node(above);
                 OperatorKind kind = OperatorKind.of(node.name(), node.text());
                 boolean limits = text.isSingle() && node.name().endsWith("Limit");
                 boolean moves = limits
@@ -119,7 +105,6 @@ final class SqlPlan {
                 if (moves) {
                     return new Reader(node, kind, Optional.of(text));
                 }
-                above = fragments.above(above.get());
             }
         }
         Optional<Integer> next = fragments.above(place);

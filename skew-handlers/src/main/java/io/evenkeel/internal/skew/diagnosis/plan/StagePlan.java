@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param streaming whether it belongs to a micro-batch of a streaming query
  * @param query description of that query; empty without one
  * @param nodes operators of the SQL plan that ran in it, last to run first; empty without one
- * @param consumers those that process the output of {@code operator} by key, first to run first
+ * @param joinInputs the shuffles that its joins read, from left to right; empty without a SQL plan
  * @param lineage the stage's operators and all below them, including those of other stages
  * @param write the files it writes
  */
@@ -34,7 +34,7 @@ public record StagePlan(
         String query,
         Partitioning partitioning,
         List<PlanNode> nodes,
-        List<KeyConsumer> consumers,
+        List<JoinInput> joinInputs,
         List<PlanNode> lineage,
         Optional<FileWrite> write) {
 
@@ -45,7 +45,7 @@ public record StagePlan(
     public StagePlan {
         parents = List.copyOf(parents);
         nodes = List.copyOf(nodes);
-        consumers = List.copyOf(consumers);
+        joinInputs = List.copyOf(joinInputs);
         lineage = List.copyOf(lineage);
     }
 

@@ -1,0 +1,26 @@
+package io.evenkeel.internal.skew.diagnosis.plan;
+
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
+import java.util.List;
+
+/**
+ * A shuffle that a join of a SQL stage reads. A stage has several joins if they use the same key.
+ *
+ * @param join the first join that gets its rows
+ * @param isRight whether it is on the right side of that join
+ * @param isSplittable whether both sides come directly from shuffles that the join required, as AQE needs to split them
+ * @param consumers the operators of the stage that process the join's output by key, first to run first
+ */
+public record JoinInput(
+        PlanNode exchange, JoinText join, boolean isRight, boolean isSplittable, List<KeyConsumer> consumers) {
+
+    /** Copies the list. */
+    public JoinInput {
+        consumers = List.copyOf(consumers);
+    }
+
+    /** Returns the expressions by which the shuffle is partitioned. */
+    public List<String> keys() {
+        return new ExchangeText(exchange.text()).partitioning().keys();
+    }
+}
