@@ -67,8 +67,8 @@ public final class Seeds {
 
     private static String command(String testClass, long seed) {
         String maven = ("mvn -B -o " + System.getProperty("evenkeel.test.groupsOption", "")).strip();
-        return maven + " -pl " + module() + " -am -Dtest='" + testClass
-                + "' -Dsurefire.failIfNoSpecifiedTests=false -D" + PROPERTY + "=" + seed + " test";
+        return maven + " -pl " + module() + " -am -Dtest='" + testClass + "' -Dsurefire.failIfNoSpecifiedTests=false -D"
+                + PROPERTY + "=" + seed + " test";
     }
 
     /** The module whose tests run, as {@code mvn -pl} takes it; Surefire tells where it is. */
