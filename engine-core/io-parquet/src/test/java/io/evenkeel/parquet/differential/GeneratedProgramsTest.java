@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated programs give the same rows, failures and call counts with the optimizer, without it, and in the oracle. */
+@Tag("large")
 class GeneratedProgramsTest {
     private static final int BATCH = 500;
     private static final int REPORTED = 200;

@@ -1,11 +1,13 @@
 package io.evenkeel.internal.shuffle.sort;
 
+import org.junit.jupiter.api.Tag;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.PoolLayout;
 import io.evenkeel.internal.shuffle.ShuffleWriterContract;
 import io.evenkeel.internal.shuffle.ShuffleWriterFactory;
 
 /** The sort writer with pages outside the heap. */
+@Tag("large")
 final class OffHeapSortShuffleWriterTest extends ShuffleWriterContract {
 
     @Override

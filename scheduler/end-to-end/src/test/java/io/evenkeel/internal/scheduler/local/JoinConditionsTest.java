@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Joins by key functions, for every type and kind of condition and on every path, against nested loops. */
 @SuppressWarnings("NullAway") // keys and bounds are nullable
+@Tag("large")
 final class JoinConditionsTest {
 
     @TempDir(factory = MemoryDirectory.class)
@@ -233,7 +234,6 @@ final class JoinConditionsTest {
     /** Both sides have several batches, so that the conditions run on vectors, unless that rule is off. */
     @ParameterizedTest
     @ValueSource(strings = {"", "EliminatePureCalls"})
-    @Tag("large")
     void inSeveralBatches(String excluded) {
         try (TestCluster cluster = TestCluster.of(
                 1, 2, directory, "evenkeel.default.parallelism", "1", "evenkeel.optimizer.excludedRules", excluded)) {
