@@ -162,7 +162,7 @@
       </dependency>
       <dependency>
         <groupId>io.evenkeel</groupId>
-        <artifactId>evenkeel-end-to-end</artifactId>
+        <artifactId>evenkeel-scheduler</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -26,6 +26,12 @@
     </dependency>
     <dependency>
       <groupId>io.evenkeel</groupId>
+      <artifactId>evenkeel-scheduler</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.evenkeel</groupId>
       <artifactId>evenkeel-engine-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -53,26 +59,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- Random plans, for other runners than its own. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- The other modules depend on it: a build without tests makes an empty one. -->
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

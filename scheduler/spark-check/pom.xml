@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>io.evenkeel</groupId>
-      <artifactId>evenkeel-end-to-end</artifactId>
+      <artifactId>evenkeel-scheduler</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
