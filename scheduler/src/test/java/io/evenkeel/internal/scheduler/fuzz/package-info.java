@@ -1,4 +1,4 @@
-/** Random plans on the engine and on a runner that can't be wrong. */
+/** Generators of random plans, shared by the tests of all runners. */
 @NullMarked
 package io.evenkeel.internal.scheduler.fuzz;
 
