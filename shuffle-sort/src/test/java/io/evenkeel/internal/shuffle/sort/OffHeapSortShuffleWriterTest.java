@@ -1,10 +1,10 @@
 package io.evenkeel.internal.shuffle.sort;
 
-import org.junit.jupiter.api.Tag;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.PoolLayout;
 import io.evenkeel.internal.shuffle.ShuffleWriterContract;
 import io.evenkeel.internal.shuffle.ShuffleWriterFactory;
+import org.junit.jupiter.api.Tag;
 
 /** The sort writer with pages outside the heap. */
 @Tag("large")
