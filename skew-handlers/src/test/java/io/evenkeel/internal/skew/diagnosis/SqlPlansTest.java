@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
+import io.evenkeel.internal.skew.diagnosis.judge.RemedyKind;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
@@ -522,6 +523,34 @@ class SqlPlansTest {
     void aSkewedFullJoinIsRewrittenOnlyIfItsKeysAreItsWholeCondition() {
         assertThat(fullJoin("")).contains("broadcast(other)", "a.k = b.id", "skewed.select(\"k\").distinct()");
         assertThat(fullJoin(", (v#2 > w#5)")).contains("groupBy").doesNotContain("broadcast");
+    }
+
+    /** The shuffles have 90 MB and 50 kB. With a bucketed table, they belong to different joins. */
+    @ParameterizedTest
+    @CsvSource({"false, BROADCAST_SMALL_SIDE", "true, SPLIT_HOT_KEYS"})
+    void aBroadcastIsAdvisedOnlyForASideOfTheSkewedJoin(boolean hasBucketedTable, RemedyKind kind) {
+        PlanText large = shuffle("k#1", 10).with("shuffle bytes written=20", "records read=10");
+        PlanText small = shuffle("id#4", 11).with("shuffle bytes written=21", "records read=11");
+        PlanText bucketed = PlanText.of("Scan parquet ", "FileScan parquet [other#7] Bucketed: true");
+        PlanText left = hasBucketedTable ? join("[k#1], [other#7], Inner", large, bucketed) : large;
+        LogBuilder log = new LogBuilder("bucketed")
+                .executor("1", "host1", 8)
+                .query(0, join("[k#1], [id#4], Inner", left, small), 0, 1, 2)
+                .countedStage(0, 1, 0, 1, "[]", "20=90000000")
+                .countedStage(1, 1, 0, 1, "[]", "21=50000");
+        for (int i = 0; i < 8; i++) {
+            long rows = i == 0 ? 900_000 : 20_000;
+            log.task(2, i)
+                    .took(i == 0 ? 60_000 : 2_000)
+                    .read(rows, 0)
+                    .counted(10, rows)
+                    .add();
+        }
+
+        StageVerdict stage = Verdicts.stage(log.countedStage(2, 8, 0, 60_000, "[0,1]", "10=1040000", "11=800")
+                .end(61_000));
+
+        assertThat(stage.remedy().orElseThrow().kind()).isEqualTo(kind);
     }
 
     @Test

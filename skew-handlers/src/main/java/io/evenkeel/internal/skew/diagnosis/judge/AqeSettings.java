@@ -38,7 +38,7 @@ final class AqeSettings {
      * the rows of a hot key compress well. So the bytes that the largest task reads beyond a typical one are divided into
      * as many parts as its extra rows would fill typical tasks, and at least two, because both sides may be skewed.
      */
-    long joinKilobytes() {
+    private long joinKilobytes() {
         Distribution bytes = Distribution.of(facts.tasks().bytes());
         Distribution records = Distribution.of(facts.tasks().records());
         double usual = usual(bytes);
@@ -46,9 +46,15 @@ final class AqeSettings {
         return kilobytes(Math.max(usual / MAX_DIVISOR, Math.min(usual, (bytes.max() - usual) / parts)));
     }
 
-    /** Returns the statements that this join needs at a target size, besides those that every join needs. */
-    String moreForJoin(long kilobytes, List<KeyConsumer> consumers) {
-        List<String> settings = new ArrayList<>();
+    /** Returns the statements that split a join whose output goes to some operators, one per line. */
+    String forJoin(List<KeyConsumer> consumers) {
+        long kilobytes = joinKilobytes();
+        List<String> settings = new ArrayList<>(List.of(
+                "SET spark.sql.adaptive.enabled = true;",
+                "SET spark.sql.adaptive.skewJoin.enabled = true;",
+                "SET spark.sql.adaptive.skewJoin.skewedPartitionFactor = 2;",
+                "SET spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes = " + kilobytes + "k;",
+                "SET spark.sql.adaptive.advisoryPartitionSizeInBytes = " + kilobytes + "k;"));
         if (kilobytes < MIN_COALESCED_KILOBYTES) {
             settings.add("SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + kilobytes + "k;");
         }

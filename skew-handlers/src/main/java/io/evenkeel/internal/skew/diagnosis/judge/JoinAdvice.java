@@ -32,12 +32,24 @@ final class JoinAdvice {
     /** The join that reads the skewed input, or the stage's first one if that is unknown. */
     private final JoinText join;
 
+    /** An input of that join. */
+    private final Optional<JoinInput> input;
+
+    /** The shuffle bytes of that join's sides, the left one first. They are unknown unless there are two. */
+    private final List<Long> sides;
+
     JoinAdvice(ApplicationLog application, StageFacts facts) {
         this.application = application;
         this.facts = facts;
         this.skewed = Shuffles.skewedInput(facts);
         this.join = skewed.map(JoinInput::join)
                 .orElseGet(() -> JoinText.of(facts.plan().detail()));
+        this.input = skewed.or(() -> facts.plan().joinInputs().stream().findFirst());
+        this.sides = facts.plan().sql()
+                ? Shuffles.written(application, input.map(JoinInput::sides).orElse(List.of()), "shuffle bytes written")
+                : facts.stage().parents().stream()
+                        .map(parent -> written(application, parent))
+                        .toList();
     }
 
     /** Returns the remedy for a task that outputs far more rows than the others. */
@@ -56,10 +68,9 @@ final class JoinAdvice {
         if (!REWRITTEN.contains(type)) {
             return findKeys(); // the RDD snippets are inner joins
         }
-        List<Long> sides = sideBytes();
         // Only the side whose rows need a match can be broadcast.
-        if (hasSmallSide(sides) && (type.equals("Inner") || type.equals("RightOuter") == isRightLarger(sides))) {
-            return rewrite("broadcast", isRightLarger(sides)).with("size", Words.bytes(Collections.min(sides)));
+        if (hasSmallSide() && (type.equals("Inner") || type.equals("RightOuter") == isRightLarger())) {
+            return rewrite("broadcast", isRightLarger()).with("size", Words.bytes(Collections.min(sides)));
         }
         if (skewed.isPresent() && skewed.get().isRight() != isRightSplit()) {
             return findKeys(); // neither AQE nor a salt can split the side that is not preserved
@@ -73,34 +84,29 @@ final class JoinAdvice {
 
     /** The rewrite keeps the result only if the keys are the whole condition. */
     Advice forFullJoin() {
-        List<Long> sides = sideBytes();
-        return join.type().equals("FullOuter") && join.condition().isEmpty() && hasSmallSide(sides)
-                ? rewrite("split-full-join", isRightLarger(sides)).with("size", Words.bytes(Collections.min(sides)))
+        return join.type().equals("FullOuter") && join.condition().isEmpty() && hasSmallSide()
+                ? rewrite("split-full-join", isRightLarger()).with("size", Words.bytes(Collections.min(sides)))
                 : findKeys();
     }
 
     private Advice findKeys() {
         Advice advice = new Advice("find-keys", facts);
-        return skewed.map(input -> advice.withKeys(input.keys())).orElse(advice);
+        return skewed.map(JoinInput::keys).map(advice::withKeys).orElse(advice);
     }
 
     /** Returns whether the right side is split: the preserved side, or of an inner join the skewed or else larger one. */
     private boolean isRightSplit() {
         return join.type().matches("Inner|Cross")
-                ? skewed.map(JoinInput::isRight).orElseGet(() -> isRightLarger(sideBytes()))
+                ? skewed.map(JoinInput::isRight).orElseGet(this::isRightLarger)
                 : join.type().equals("RightOuter");
     }
 
     private Advice withAqe(Advice advice) {
-        Optional<JoinInput> input =
-                skewed.or(() -> facts.plan().joinInputs().stream().findFirst());
         if (input.isEmpty() || !input.get().isSplittable()) {
             return facts.plan().sql() ? advice.with("noAqe", "") : advice;
         }
-        AqeSettings aqe = new AqeSettings(application, facts);
-        long kilobytes = aqe.joinKilobytes();
-        return advice.with("kb", kilobytes)
-                .with("moreSettings", aqe.moreForJoin(kilobytes, input.get().consumers()));
+        return advice.with(
+                "aqe", new AqeSettings(application, facts).forJoin(input.get().consumers()));
     }
 
     private Advice rewrite(String name, boolean isRightFirst) {
@@ -128,23 +134,16 @@ final class JoinAdvice {
                 .with("engineJoin", names.engine());
     }
 
-    /** Returns the bytes of each shuffle that the stage reads; if these are two, the left side first. */
-    private List<Long> sideBytes() {
-        return facts.plan().sql()
-                ? Shuffles.written(application, facts.plan(), "shuffle bytes written")
-                : facts.stage().parents().stream().map(this::written).toList();
-    }
-
-    private static boolean isRightLarger(List<Long> sides) {
+    private boolean isRightLarger() {
         return sides.size() == 2 && sides.get(1) > sides.get(0);
     }
 
-    private static boolean hasSmallSide(List<Long> sides) {
+    private boolean hasSmallSide() {
         long small = sides.size() == 2 ? Collections.min(sides) : 0;
         return small > 0 && small <= BROADCAST_BYTES && 4 * small <= Collections.max(sides);
     }
 
-    private long written(int stageId) {
+    private static long written(ApplicationLog application, int stageId) {
         return application.stages().stream()
                 .filter(stage -> stage.id() == stageId)
                 .mapToLong(stage -> StageTasks.of(stage).sum(Measure.SHUFFLE_WRITE_BYTES))

@@ -58,10 +58,10 @@ final class Shuffles {
 
     /** Returns the size of the shuffles that a stage reads; zeros if the log lacks one. */
     static StageTasks.Left total(ApplicationLog application, StageLog stage, StagePlan plan) {
-        List<Long> ofPlan = written(application, plan, "shuffle records written");
+        List<Long> ofPlan = written(application, plan.nodes(), "shuffle records written");
         if (!ofPlan.isEmpty()) {
             long all = ofPlan.stream().mapToLong(Long::longValue).sum();
-            long size = written(application, plan, "shuffle bytes written").stream()
+            long size = written(application, plan.nodes(), "shuffle bytes written").stream()
                     .mapToLong(Long::longValue)
                     .sum();
             return new StageTasks.Left(size, all);
@@ -84,13 +84,12 @@ final class Shuffles {
     }
 
     /**
-     * Returns the amount written to each shuffle that a stage of a SQL query reads, as its plan counts it: of a join
-     * the left side first. A stage that adaptive execution planned again has parents that never ran, but the same
-     * shuffles.
+     * Returns the amount written to each shuffle among some operators of a SQL query, as its plan counts it. A stage that
+     * adaptive execution planned again has parents that never ran, but the same shuffles.
      */
-    static List<Long> written(ApplicationLog application, StagePlan plan, String metric) {
+    static List<Long> written(ApplicationLog application, List<PlanNode> nodes, String metric) {
         List<Long> found = new ArrayList<>();
-        for (PlanNode node : plan.nodes()) {
+        for (PlanNode node : nodes) {
             OptionalLong accumulator = node.accumulator(metric);
             if (accumulator.isPresent()) {
                 found.add(application.stages().stream()

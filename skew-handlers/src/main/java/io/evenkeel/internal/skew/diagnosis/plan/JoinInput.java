@@ -8,14 +8,21 @@ import java.util.List;
  *
  * @param join the first join that gets its rows
  * @param isRight whether it is on the right side of that join
+ * @param sides the shuffles of that join, the left one first; empty unless each side is one shuffle
  * @param isSplittable whether both sides come directly from shuffles that the join required, as AQE needs to split them
  * @param consumers the operators of the stage that process the join's output by key, first to run first
  */
 public record JoinInput(
-        PlanNode exchange, JoinText join, boolean isRight, boolean isSplittable, List<KeyConsumer> consumers) {
+        PlanNode exchange,
+        JoinText join,
+        boolean isRight,
+        List<PlanNode> sides,
+        boolean isSplittable,
+        List<KeyConsumer> consumers) {
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public JoinInput {
+        sides = List.copyOf(sides);
         consumers = List.copyOf(consumers);
     }
 

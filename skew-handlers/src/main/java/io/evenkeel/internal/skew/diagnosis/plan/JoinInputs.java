@@ -18,17 +18,20 @@ final class JoinInputs {
     List<JoinInput> of(List<Integer> places) {
         List<Route> routes =
                 places.stream().flatMap(place -> route(place).stream()).toList();
-        return routes.stream()
-                .map(route -> new JoinInput(
-                        route.exchange,
-                        JoinText.of(fragments.node(route.join).text()),
-                        route.isRight,
-                        routes.stream()
-                                        .filter(other -> other.join == route.join && other.isDirect)
-                                        .count()
-                                == 2,
-                        consumersOf(route.join)))
-                .toList();
+        return routes.stream().map(route -> input(route, routes)).toList();
+    }
+
+    private JoinInput input(Route route, List<Route> routes) {
+        List<Route> ofJoin =
+                routes.stream().filter(other -> other.join == route.join).toList();
+        boolean isPair = ofJoin.size() == 2 && ofJoin.get(0).isRight != ofJoin.get(1).isRight;
+        return new JoinInput(
+                route.exchange,
+                JoinText.of(fragments.node(route.join).text()),
+                route.isRight,
+                isPair ? ofJoin.stream().map(Route::exchange).toList() : List.of(),
+                isPair && ofJoin.stream().allMatch(Route::isDirect),
+                consumersOf(route.join));
     }
 
     /** Returns the route from an operator to the first join above it; empty if it is no exchange or there is no join. */
