@@ -14,6 +14,15 @@ record PlanText(String name, String text, List<String> metrics, List<PlanText> b
         return new PlanText(name, text, List.of(), List.of(below));
     }
 
+    static PlanText join(String arguments, PlanText left, PlanText right) {
+        return PlanText.of("SortMergeJoin", "SortMergeJoin " + arguments, left, right);
+    }
+
+    static PlanText shuffle(String key, int recordsRead) {
+        return PlanText.of("Exchange", "Exchange hashpartitioning(" + key + ", 16), ENSURE_REQUIREMENTS")
+                .with("records read=" + recordsRead);
+    }
+
     PlanText with(String... counted) {
         return new PlanText(name, text, List.of(counted), below);
     }

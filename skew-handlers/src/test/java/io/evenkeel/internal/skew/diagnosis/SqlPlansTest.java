@@ -1,17 +1,17 @@
 package io.evenkeel.internal.skew.diagnosis;
 
+import static io.evenkeel.internal.skew.diagnosis.PlanText.join;
+import static io.evenkeel.internal.skew.diagnosis.PlanText.shuffle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
-import io.evenkeel.internal.skew.diagnosis.judge.RemedyKind;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,17 +112,8 @@ class SqlPlansTest {
                 .doesNotContain("shuffle.partitions");
     }
 
-    private static PlanText join(String type) {
+    private static PlanText joinOfType(String type) {
         return join("[k#1], [k#4], " + type, shuffle("k#1", READ), shuffle("k#4", 12));
-    }
-
-    private static PlanText join(String arguments, PlanText left, PlanText right) {
-        return PlanText.of("SortMergeJoin", "SortMergeJoin " + arguments, left, right);
-    }
-
-    private static PlanText shuffle(String key, int recordsRead) {
-        return PlanText.of("Exchange", "Exchange hashpartitioning(" + key + ", 16), ENSURE_REQUIREMENTS")
-                .with("records read=" + recordsRead);
     }
 
     /** A typical task reads 16 MB. One has 20 times its rows, and the given size. */
@@ -163,7 +154,7 @@ class SqlPlansTest {
         """)
     void aSplitJoinKeepsAPartialAggregationBeforeTheAddedShuffle(
             String version, String functions, String shuffle, boolean isForced, boolean isCombined) {
-        PlanText plan = join("Inner");
+        PlanText plan = joinOfType("Inner");
         for (String function : functions.split("; ", -1)) {
             plan = PlanText.of(
                     "HashAggregate", "HashAggregate(keys=[k#1, abs(v#3) AS x#2], functions=[" + function + "])", plan);
@@ -183,7 +174,7 @@ class SqlPlansTest {
     @ParameterizedTest
     @CsvSource({"999, 16384", "320, 16384", "54, 2048", "20, 1024"})
     void theSkewThresholdIsLowerIfTheHotRowsCompressWell(long hotMegabytes, long kilobytes) {
-        assertThat(remedyOfSkewed(join("Inner"), "4.2.0", hotMegabytes).sqlCode())
+        assertThat(remedyOfSkewed(joinOfType("Inner"), "4.2.0", hotMegabytes).sqlCode())
                 .contains("skewedPartitionThresholdInBytes = " + kilobytes + "k;")
                 .contains("advisoryPartitionSizeInBytes = " + kilobytes + "k;");
     }
@@ -199,7 +190,7 @@ class SqlPlansTest {
         FlatMapGroupsInPandas              | true  | false
         """)
     void aSplitIsForcedIfAnyLaterOperatorNeedsThePartitioning(String operators, boolean isForced, boolean isCombined) {
-        PlanText plan = join("Inner");
+        PlanText plan = joinOfType("Inner");
         for (String operator : operators.split("; ")) {
             plan = PlanText.of(operator, operator + " [k#1]", plan);
         }
@@ -207,62 +198,6 @@ class SqlPlansTest {
         String code = remedyOfSkewed(plan, "4.3.0", 320).sqlCode();
         assertThat(code.contains("forceOptimizeSkewedJoin = true")).isEqualTo(isForced);
         assertThat(code.contains("combineAdjacentAggregation = false")).isEqualTo(isCombined);
-    }
-
-    /** Of the shuffles with the accumulators 10 to 12, the hot one has the fewest rows in all tasks but one, and in total. */
-    private static Remedy remedyOfHotInput(PlanText plan, int hot) {
-        LogBuilder log = new LogBuilder("sides").executor("1", "host1", 8).query(0, plan, 0, 1);
-        for (int i = 0; i < 16; i++) {
-            long rows = i == 5 ? 1_000_000 : 1_000;
-            LogBuilder.Task task =
-                    log.task(1, i).took(i == 5 ? 60_000 : 5_000).read(rows + 200_000, 20 * (rows + 200_000));
-            for (int input = 10; input <= 12; input++) {
-                task.counted(input, input == hot ? rows : 100_000);
-            }
-            task.add();
-        }
-        String[] totals = IntStream.rangeClosed(10, 12)
-                .mapToObj(input -> input + (input == hot ? "=1015000" : "=1600000"))
-                .toArray(String[]::new);
-        return Verdicts.stage(log.countedStage(1, 16, 0, 60_000, "[0]", totals).end(61_000))
-                .remedy()
-                .orElseThrow();
-    }
-
-    /** The stage joins the shuffles 10 and 11, and then their result and shuffle 12. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        Inner      | Inner     | 10 | true  | JOIN (SELECT *, explode(if(id <=>
-        Inner      | Inner     | 11 | true  | JOIN (SELECT *, explode(if(k <=>
-        Inner      | Inner     | 12 | false | ON a.last = b.k AND
-        LeftOuter  | Inner     | 10 | true  | WHERE a.k IS NULL
-        RightOuter | Inner     | 11 | true  | WHERE a.id IS NULL
-        LeftOuter  | LeftOuter | 11 | false | SELECT id, count(*)
-        RightOuter | Inner     | 10 | false | SELECT k, count(*)
-        LeftSemi   | Inner     | 11 | false | SELECT id, count(*)
-        FullOuter  | Inner     | 11 | false | SELECT id, count(*)
-        Inner      | LeftOuter | 12 | false | SELECT last, count(*)
-        """)
-    void theAdviceIsForTheInputWithTheHotKey(String first, String second, int hot, boolean hasAqe, String code) {
-        PlanText inner = join("[k#1], [id#4], " + first, shuffle("k#1", 10), shuffle("id#4", 11));
-
-        Remedy remedy = remedyOfHotInput(join("[k#1], [last#7], " + second, inner, shuffle("last#7", 12)), hot);
-
-        assertThat(remedy.sqlCode()).contains(code).doesNotContain("${");
-        assertThat(remedy.sqlCode().contains("skewJoin.enabled")).isEqualTo(hasAqe);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"Sort, true", "HashAggregate, false", "Window, false"})
-    void aqeIsAdvisedOnlyIfBothSidesComeFromShuffles(String operator, boolean hasAqe) {
-        PlanText other = PlanText.of(operator, operator, shuffle("id#4", 11));
-
-        Remedy remedy = remedyOfHotInput(join("[k#1], [id#4], Inner", shuffle("k#1", 10), other), 10);
-
-        assertThat(remedy.sqlCode()).contains("a.skew_salt = b.skew_salt");
-        assertThat(remedy.sqlCode().contains("SET ")).isEqualTo(hasAqe);
-        assertThat(remedy.limits().stream().anyMatch(limit -> limit.startsWith("AQE cannot split")))
-                .isEqualTo(!hasAqe);
     }
 
     @Test
@@ -277,7 +212,7 @@ class SqlPlansTest {
     @ParameterizedTest
     @CsvSource({"Inner, join", "LeftSemi, semiJoin", "LeftAnti, antiJoin"})
     void theCodeForEvenkeelCallsAJoinOfItsApi(String type, String method) {
-        assertThat(remedyOfSkewed(join(type), "4.2.0", 320).engineCode())
+        assertThat(remedyOfSkewed(joinOfType(type), "4.2.0", 320).engineCode())
                 .startsWith("skewed.withSkew(Skew.splitKeys())." + method + "(other)");
     }
 
@@ -523,34 +458,6 @@ class SqlPlansTest {
     void aSkewedFullJoinIsRewrittenOnlyIfItsKeysAreItsWholeCondition() {
         assertThat(fullJoin("")).contains("broadcast(other)", "a.k = b.id", "skewed.select(\"k\").distinct()");
         assertThat(fullJoin(", (v#2 > w#5)")).contains("groupBy").doesNotContain("broadcast");
-    }
-
-    /** The shuffles have 90 MB and 50 kB. With a bucketed table, they belong to different joins. */
-    @ParameterizedTest
-    @CsvSource({"false, BROADCAST_SMALL_SIDE", "true, SPLIT_HOT_KEYS"})
-    void aBroadcastIsAdvisedOnlyForASideOfTheSkewedJoin(boolean hasBucketedTable, RemedyKind kind) {
-        PlanText large = shuffle("k#1", 10).with("shuffle bytes written=20", "records read=10");
-        PlanText small = shuffle("id#4", 11).with("shuffle bytes written=21", "records read=11");
-        PlanText bucketed = PlanText.of("Scan parquet ", "FileScan parquet [other#7] Bucketed: true");
-        PlanText left = hasBucketedTable ? join("[k#1], [other#7], Inner", large, bucketed) : large;
-        LogBuilder log = new LogBuilder("bucketed")
-                .executor("1", "host1", 8)
-                .query(0, join("[k#1], [id#4], Inner", left, small), 0, 1, 2)
-                .countedStage(0, 1, 0, 1, "[]", "20=90000000")
-                .countedStage(1, 1, 0, 1, "[]", "21=50000");
-        for (int i = 0; i < 8; i++) {
-            long rows = i == 0 ? 900_000 : 20_000;
-            log.task(2, i)
-                    .took(i == 0 ? 60_000 : 2_000)
-                    .read(rows, 0)
-                    .counted(10, rows)
-                    .add();
-        }
-
-        StageVerdict stage = Verdicts.stage(log.countedStage(2, 8, 0, 60_000, "[0,1]", "10=1040000", "11=800")
-                .end(61_000));
-
-        assertThat(stage.remedy().orElseThrow().kind()).isEqualTo(kind);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinInput;
+import io.evenkeel.internal.skew.diagnosis.plan.JoinInput.Load;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
@@ -41,7 +42,9 @@ final class JoinAdvice {
     JoinAdvice(ApplicationLog application, StageFacts facts) {
         this.application = application;
         this.facts = facts;
-        this.skewed = Shuffles.skewedInput(facts);
+        this.skewed = facts.plan().joinInputs().stream()
+                .filter(each -> each.load() == Load.SKEWED)
+                .findFirst();
         this.join = skewed.map(JoinInput::join)
                 .orElseGet(() -> JoinText.of(facts.plan().detail()));
         this.input = skewed.or(() -> facts.plan().joinInputs().stream().findFirst());
@@ -68,6 +71,9 @@ final class JoinAdvice {
         if (!REWRITTEN.contains(type)) {
             return findKeys(); // the RDD snippets are inner joins
         }
+        if (isSkewInScan()) {
+            return findKeys();
+        }
         // Only the side whose rows need a match can be broadcast.
         if (hasSmallSide() && (type.equals("Inner") || type.equals("RightOuter") == isRightLarger())) {
             return rewrite("broadcast", isRightLarger()).with("size", Words.bytes(Collections.min(sides)));
@@ -89,8 +95,17 @@ final class JoinAdvice {
                 : findKeys();
     }
 
+    /** Returns whether the extra rows come from a table that is joined without a shuffle, such as a bucketed one. */
+    private boolean isSkewInScan() {
+        return input.filter(found -> found.load() == Load.EVEN).isPresent()
+                && facts.plan().node("Scan").isPresent();
+    }
+
     private Advice findKeys() {
         Advice advice = new Advice("find-keys", facts);
+        if (isSkewInScan() && facts.plan().joinInputs().size() == 1) {
+            return advice.withKeys(input.orElseThrow().isRight() ? join.leftKeys() : join.rightKeys());
+        }
         return skewed.map(JoinInput::keys).map(advice::withKeys).orElse(advice);
     }
 
@@ -118,12 +133,18 @@ final class JoinAdvice {
             case "LeftAnti" -> new JoinNames("left_anti", "LEFT ANTI JOIN", "antiJoin");
             default -> new JoinNames("inner", "JOIN", "join");
         };
-        return new Advice(name, facts)
-                .with("k", own.get(0))
+        Advice advice = new Advice(name, facts);
+        if (facts.plan().sql()) {
+            advice.with("sides", describeSides(isRightFirst));
+        }
+        return advice.with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
                 .with("quotedOwnKeys", '"' + String.join("\", \"", own) + '"')
                 .with("otherKey", keys.other().get(0))
                 .with("on", keys.on())
+                .with("anyKey", String.join(" or ", own))
+                .with("anyNull", keys.anyNull())
+                .with("noNull", keys.noNull())
                 .with(
                         "condition",
                         join.condition().isEmpty()
@@ -132,6 +153,13 @@ final class JoinAdvice {
                 .with("how", names.dataFrame())
                 .with("join", names.sql())
                 .with("engineJoin", names.engine());
+    }
+
+    /** Spark pushes a condition on one side below the join, where the plan shows it as any other filter. */
+    private static String describeSides(boolean isRightFirst) {
+        return "\"skewed\" is the " + (isRightFirst ? "right" : "left")
+                + " side of the join in the plan, and its columns come first.\n"
+                + "If your join also has conditions on one side only, add them; the plan does not show them with the join.";
     }
 
     private boolean isRightLarger() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The condition of an equi-join, translated from the plan back to SQL over the sides {@code a} and {@code b}. A part
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param own the key columns of {@code a}
  * @param other the key columns of {@code b}
- * @param nullsNeverMatch whether it is certain that rows with a null in the first key have no match
+ * @param nullsNeverMatch whether it is certain that rows with a null in any key have no match
  */
 record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNeverMatch) {
 
@@ -32,6 +33,7 @@ record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNe
         List<String> own = new ArrayList<>();
         List<String> other = new ArrayList<>();
         List<String> terms = new ArrayList<>();
+        boolean nullsNeverMatch = true;
         int i = 0;
         while (i < ownKeys.size()) {
             boolean nullSafe = isNullSafe(ownKeys, i) && isNullSafe(otherKeys, i);
@@ -39,6 +41,7 @@ record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNe
             if (pair.size() < 2) {
                 return UNKNOWN;
             }
+            nullsNeverMatch &= !nullSafe;
             own.add(pair.get(0));
             other.add(pair.get(1));
             terms.add("a." + pair.get(0) + (nullSafe ? " <=> b." : " = b.") + pair.get(1));
@@ -47,7 +50,17 @@ record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNe
         if (!join.condition().isEmpty()) {
             terms.add("(yourOtherCondition)");
         }
-        return new JoinKeys(own, other, String.join(" AND ", terms), !isNullSafe(ownKeys, 0));
+        return new JoinKeys(own, other, String.join(" AND ", terms), nullsNeverMatch);
+    }
+
+    /** Returns the predicate for the rows of {@code a} that have a null in a key. */
+    String anyNull() {
+        return own.stream().map(key -> "a." + key + " IS NULL").collect(Collectors.joining(" OR "));
+    }
+
+    /** Returns the predicate for the other rows of {@code a}. */
+    String noNull() {
+        return own.stream().map(key -> "a." + key + " IS NOT NULL").collect(Collectors.joining(" AND "));
     }
 
     private static boolean isNullSafe(List<String> keys, int i) {

@@ -3,11 +3,9 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.HotKeyLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
-import io.evenkeel.internal.skew.diagnosis.log.PlanMetric;
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.log.ShuffleLog;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
-import io.evenkeel.internal.skew.diagnosis.plan.JoinInput;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,25 +97,6 @@ final class Shuffles {
             }
         }
         return found;
-    }
-
-    /**
-     * Returns the join input of which the largest task read the most rows beyond the mean. It is empty if these counts are
-     * missing or show no skew, or the largest task may not have ended.
-     */
-    static Optional<JoinInput> skewedInput(StageFacts facts) {
-        double typical = Distribution.of(facts.tasks().records()).median();
-        return facts.plan().joinInputs().stream()
-                .max(Comparator.comparingLong(input -> excessRecords(facts, input)))
-                .filter(input -> facts.stage().succeeded() && excessRecords(facts, input) > typical / 2);
-    }
-
-    private static long excessRecords(StageFacts facts, JoinInput input) {
-        StageLog stage = facts.stage();
-        return input.exchange().accumulator(PlanMetric.RECORDS_READ).stream()
-                .map(read -> stage.mostRecordsRead(read)
-                        - stage.accumulated(read) / Math.max(1, facts.tasks().count()))
-                .sum();
     }
 
     static Optional<WriterChoice> writer(ApplicationLog application, StageLog stage) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The plan of a SQL query, by stages. Confined to one thread. */
 final class SqlPlan {
@@ -37,8 +38,13 @@ final class SqlPlan {
         }
         List<PlanNode> nodes = new ArrayList<>();
         places.forEach(place -> nodes.add(fragments.node(place)));
-        Reader reader = reader(places);
-        Partitioning partitioning = partitioning(places, reader);
+        JoinInputs inputs = new JoinInputs(fragments, stage, places);
+        // The stage is described by its first shuffle, unless another one is skewed.
+        List<Integer> skewedFirst = Stream.concat(inputs.skewedPlace().stream(), places.stream())
+                .distinct()
+                .toList();
+        Reader reader = reader(skewedFirst);
+        Partitioning partitioning = partitioning(skewedFirst, reader);
         String name = reader.node.name();
         return Optional.of(new StagePlan(
                 name,
@@ -51,7 +57,7 @@ final class SqlPlan {
                 query.description(),
                 partitioning,
                 nodes,
-                new JoinInputs(fragments).of(places),
+                inputs.all(),
                 fragments.lineage(places.get(0)),
                 write(nodes)));
     }
