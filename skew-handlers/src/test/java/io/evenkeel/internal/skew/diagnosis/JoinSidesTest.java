@@ -132,6 +132,30 @@ class JoinSidesTest {
                 .anyMatch(limit -> limit.contains("conditions on one side only"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [k#1], [cast(code#4 as bigint)], Inner    | 10 | keys of "skewed" are k, and those of "other" cast(code as bigint).
+        [k#1], [cast(code#4 as bigint)], Inner    | 11 | keys of "skewed" are cast(code as bigint), and those of "other" k.
+        [k#1], [k#4], LeftAnti                    | 10 | EXCEPT, apply DISTINCT
+        [k#1], [k#4], LeftSemi                    | 10 | INTERSECT, apply DISTINCT
+        [k#1], [k#4], RightOuter                  | 11 | (USING), drop the key columns of "other"
+        [k#1], [k#4], Inner, (ts#2 > start#5)     | 10 | yourOtherCondition is (ts > start)
+        """)
+    void theLimitsSayHowThePlanMayDifferFromTheProgram(String arguments, int hot, String limit) {
+        Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), hot);
+
+        assertThat(remedy.limits()).anyMatch(line -> line.contains(limit));
+    }
+
+    @Test
+    void noKeyIsNamedIfABucketedTableMayBelongToAnyOfTwoJoins() {
+        PlanText even = join("[id#4], [m#5], Inner", shuffle("id#4", 11), shuffle("m#5", 12));
+
+        assertThat(remedyOfHotInput(join("[id#4], [other#7], Inner", even, BUCKETED), 10)
+                        .sqlCode())
+                .startsWith("SELECT yourKey, count(*)");
+    }
+
     @Test
     void rowsWithANullInAnyKeyAreTakenPastTheJoin() {
         PlanText plan = join("[k#1, m#2], [id#4, n#5], LeftOuter", shuffle("k#1, m#2", 10), shuffle("id#4, n#5", 11));

@@ -57,7 +57,15 @@ final class JoinAdvice {
 
     /** Returns the remedy for a task that outputs far more rows than the others. */
     Advice forOutput() {
-        return REWRITTEN.contains(join.type()) ? rewrite("exploding-join", isRightSplit()) : findKeys();
+        if (!REWRITTEN.contains(join.type())) {
+            return findKeys();
+        }
+        Advice advice = rewrite("exploding-join", isRightSplit());
+        long joins = facts.plan().joinInputs().stream()
+                .map(JoinInput::join)
+                .distinct()
+                .count();
+        return joins > 1 ? advice.with("joins", joins) : advice;
     }
 
     /** Returns the remedy for a task that reads far more than the others. */
@@ -103,8 +111,9 @@ final class JoinAdvice {
 
     private Advice findKeys() {
         Advice advice = new Advice("find-keys", facts);
-        if (isSkewInScan() && facts.plan().joinInputs().size() == 1) {
-            return advice.withKeys(input.orElseThrow().isRight() ? join.leftKeys() : join.rightKeys());
+        if (isSkewInScan()) {
+            List<String> ofTable = input.orElseThrow().isRight() ? join.leftKeys() : join.rightKeys();
+            return advice.withKeys(facts.plan().joinInputs().size() == 1 ? ofTable : List.of());
         }
         return skewed.map(JoinInput::keys).map(advice::withKeys).orElse(advice);
     }
@@ -135,7 +144,7 @@ final class JoinAdvice {
         };
         Advice advice = new Advice(name, facts);
         if (facts.plan().sql()) {
-            advice.with("sides", describeSides(isRightFirst));
+            advice.with("joinLimits", JoinLimits.of(join, isRightFirst));
         }
         return advice.with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
@@ -145,21 +154,9 @@ final class JoinAdvice {
                 .with("anyKey", String.join(" or ", own))
                 .with("anyNull", keys.anyNull())
                 .with("noNull", keys.noNull())
-                .with(
-                        "condition",
-                        join.condition().isEmpty()
-                                ? ""
-                                : "In the plan, yourOtherCondition is " + Words.cut(join.condition()) + ".")
                 .with("how", names.dataFrame())
                 .with("join", names.sql())
                 .with("engineJoin", names.engine());
-    }
-
-    /** Spark pushes a condition on one side below the join, where the plan shows it as any other filter. */
-    private static String describeSides(boolean isRightFirst) {
-        return "\"skewed\" is the " + (isRightFirst ? "right" : "left")
-                + " side of the join in the plan, and its columns come first.\n"
-                + "If your join also has conditions on one side only, add them; the plan does not show them with the join.";
     }
 
     private boolean isRightLarger() {

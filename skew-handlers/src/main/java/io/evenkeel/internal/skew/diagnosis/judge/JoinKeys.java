@@ -53,6 +53,11 @@ record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNe
         return new JoinKeys(own, other, String.join(" AND ", terms), nullsNeverMatch);
     }
 
+    /** Returns whether the keys are columns, and not placeholders. */
+    boolean isTranslated() {
+        return !equals(UNKNOWN);
+    }
+
     /** Returns the predicate for the rows of {@code a} that have a null in a key. */
     String anyNull() {
         return own.stream().map(key -> "a." + key + " IS NULL").collect(Collectors.joining(" OR "));
