@@ -134,10 +134,6 @@ class JoinSidesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        [k#1], [cast(code#4 as bigint)], Inner    | 10 | keys of "skewed" are k, and those of "other" cast(code as bigint).
-        [k#1], [cast(code#4 as bigint)], Inner    | 11 | keys of "skewed" are cast(code as bigint), and those of "other" k.
-        [k#1], [k#4], LeftAnti                    | 10 | EXCEPT, apply DISTINCT
-        [k#1], [k#4], LeftSemi                    | 10 | INTERSECT, apply DISTINCT
         [k#1], [k#4], RightOuter                  | 11 | (USING), drop the key columns of "other"
         [k#1], [k#4], Inner, (ts#2 > start#5)     | 10 | yourOtherCondition is (ts > start)
         """)
@@ -145,6 +141,54 @@ class JoinSidesTest {
         Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), hot);
 
         assertThat(remedy.limits()).anyMatch(line -> line.contains(limit));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bigint        | 10 | k                           | cast(code as bigint) | a.k = cast(b.code as bigint)
+        decimal(12,2) | 11 | cast(code as decimal(12,2)) | k                    | cast(a.code as decimal(12,2)) = b.k
+        """)
+    void theSaltComparesKeysInTheTypeOfTheJoin(String type, int hot, String own, String other, String on) {
+        PlanText plan = join("[k#1], [cast(code#4 as " + type + ")], Inner", shuffle("k#1", 10), shuffle("code#4", 11));
+
+        Remedy remedy = remedyOfHotInput(plan, hot);
+
+        assertThat(remedy.sqlCode())
+                .contains("SELECT *, if(" + own + " <=>", "explode(if(" + other + " <=>", "ON " + on + " AND");
+        assertThat(remedy.keepsRows()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [k#1], [cast(trim(code#4) as int)], Inner | are k for "skewed" and cast(trim(code) as int) for "other".
+        [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftAnti | EXCEPT, apply DISTINCT
+        [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftSemi | INTERSECT, apply DISTINCT
+        [k#1], [k#4], LeftAnti                    | can change the order of rows
+        """)
+    void codeThatMayChangeTheRowsStartsWithAWarning(String arguments, String warning) {
+        Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), 10);
+
+        assertThat(remedy.warning()).contains(warning);
+        assertThat(remedy.keepsRows()).isEqualTo(warning.contains("order of rows"));
+    }
+
+    @Test
+    void theAdviceForAnExplodingJoinCountsJoinsWithEqualKeyNames() {
+        PlanText first = join("[k#1], [k#4], Inner", shuffle("k#1", 10), shuffle("k#4", 11));
+        PlanText second = join("[k#1], [k#7], Inner", first, shuffle("k#7", 12)).with("number of output rows=20");
+        LogBuilder log = new LogBuilder("exploding").executor("1", "host1", 8).query(0, second, 0, 1);
+        for (int i = 0; i < 16; i++) {
+            log.task(1, i)
+                    .took(i == 5 ? 60_000 : 5_000)
+                    .read(20_000, 1 << 18)
+                    .counted(20, i == 5 ? 25_000_000 : 9_000)
+                    .add();
+        }
+
+        StageVerdict stage =
+                Verdicts.stage(log.sqlStage(1, 16, 0, 60_000, "[0]", 10, 20).end(61_000));
+
+        assertThat(stage.remedy().orElseThrow().limits()).anyMatch(limit -> limit.startsWith("The stage has 2 joins"));
     }
 
     @Test

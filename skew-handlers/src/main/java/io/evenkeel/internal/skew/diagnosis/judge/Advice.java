@@ -62,7 +62,8 @@ final class Advice {
         return !keys.isEmpty() && names.size() == keys.size() ? names : List.of(ANY_KEY);
     }
 
-    private static Optional<String> column(String key) {
+    /** Returns the name of a column as code needs it; empty for another expression. */
+    static Optional<String> column(String key) {
         return COLUMN.matcher(key).matches()
                 ? Optional.of(key)
                 : Optional.of("`" + key + "`")

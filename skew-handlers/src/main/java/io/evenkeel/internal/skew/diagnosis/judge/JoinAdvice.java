@@ -61,9 +61,8 @@ final class JoinAdvice {
             return findKeys();
         }
         Advice advice = rewrite("exploding-join", isRightSplit());
-        long joins = facts.plan().joinInputs().stream()
-                .map(JoinInput::join)
-                .distinct()
+        long joins = facts.plan().nodes().stream()
+                .filter(node -> node.name().contains("Join"))
                 .count();
         return joins > 1 ? advice.with("joins", joins) : advice;
     }
@@ -112,7 +111,7 @@ final class JoinAdvice {
     private Advice findKeys() {
         Advice advice = new Advice("find-keys", facts);
         if (isSkewInScan()) {
-            List<String> ofTable = input.orElseThrow().isRight() ? join.leftKeys() : join.rightKeys();
+            List<String> ofTable = join.keys(!input.orElseThrow().isRight());
             return advice.withKeys(facts.plan().joinInputs().size() == 1 ? ofTable : List.of());
         }
         return skewed.map(JoinInput::keys).map(advice::withKeys).orElse(advice);
@@ -135,7 +134,7 @@ final class JoinAdvice {
 
     private Advice rewrite(String name, boolean isRightFirst) {
         JoinKeys keys = JoinKeys.of(join, isRightFirst);
-        List<String> own = keys.own();
+        List<String> own = keys.ownColumns();
         JoinNames names = switch (join.type()) {
             case "LeftOuter", "RightOuter" -> new JoinNames("left", "LEFT JOIN", "leftOuterJoin");
             case "LeftSemi" -> new JoinNames("left_semi", "LEFT SEMI JOIN", "semiJoin");
@@ -144,12 +143,16 @@ final class JoinAdvice {
         };
         Advice advice = new Advice(name, facts);
         if (facts.plan().sql()) {
-            advice.with("joinLimits", JoinLimits.of(join, isRightFirst));
+            advice.with("saltWarning", JoinLimits.saltWarning(join, keys, isRightFirst))
+                    .with("distinctWarning", JoinLimits.distinctWarning(join, keys))
+                    .with("joinLimits", JoinLimits.limits(join, isRightFirst));
         }
-        return advice.with("k", own.get(0))
+        return advice.with("k", keys.own().get(0).sql(""))
                 .with("ownKeys", String.join(", ", own))
                 .with("quotedOwnKeys", '"' + String.join("\", \"", own) + '"')
-                .with("otherKey", keys.other().get(0))
+                .with("otherKey", keys.other().get(0).sql(""))
+                .with("column", own.get(0))
+                .with("otherColumn", keys.other().get(0).column())
                 .with("on", keys.on())
                 .with("anyKey", String.join(" or ", own))
                 .with("anyNull", keys.anyNull())

@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,61 +12,86 @@ import java.util.stream.Collectors;
  * The condition of an equi-join, translated from the plan back to SQL over the sides {@code a} and {@code b}. A part
  * that cannot be translated becomes a placeholder, so that the code fails instead of joining other rows.
  *
- * @param own the key columns of {@code a}
- * @param other the key columns of {@code b}
- * @param nullsNeverMatch whether it is certain that rows with a null in any key have no match
+ * @param own the keys of {@code a}
+ * @param other the keys of {@code b}
+ * @param nullSafeKeys how many of the keys are compared by {@code <=>}
  */
-record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNeverMatch) {
+record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
 
-    private static final JoinKeys UNKNOWN =
-            new JoinKeys(List.of(Advice.ANY_KEY), List.of(Advice.ANY_KEY), "yourJoinCondition", false);
+    private static final List<Key> ANY = List.of(new Key(Advice.ANY_KEY, ""));
+    private static final JoinKeys UNKNOWN = new JoinKeys(ANY, ANY, "yourJoinCondition", 0);
 
     /** Spark plans {@code x <=> y} as two keys: {@code coalesce(x, DEFAULT)} and {@code isnull(x)}. */
     private static final Pattern COALESCE = Pattern.compile("coalesce\\(([^,()]+), [^,()]*\\)");
 
+    private static final Pattern CAST = Pattern.compile("cast\\(([^()]+) as (\\w+(?:\\(\\d+,\\d+\\))?)\\)");
+
+    /**
+     * A column, and the type in which the join compares it. A salt has to use that type too: the number 7 matches the
+     * string "007", which is not equal to "7".
+     *
+     * @param type empty if it is the column's own
+     */
+    record Key(String column, String type) {
+
+        /** Returns the expression, with a qualifier such as {@code a.} or an empty one. */
+        String sql(String qualifier) {
+            return type.isEmpty() ? qualifier + column : "cast(" + qualifier + column + " as " + type + ")";
+        }
+    }
+
     /** Translates a join; {@code a} is its left side unless it is swapped. */
     static JoinKeys of(JoinText join, boolean swapped) {
-        List<String> ownKeys = swapped ? join.rightKeys() : join.leftKeys();
-        List<String> otherKeys = swapped ? join.leftKeys() : join.rightKeys();
+        List<String> ownKeys = join.keys(swapped);
+        List<String> otherKeys = join.keys(!swapped);
         if (ownKeys.isEmpty() || ownKeys.size() != otherKeys.size()) {
             return UNKNOWN;
         }
-        List<String> own = new ArrayList<>();
-        List<String> other = new ArrayList<>();
+        List<Key> own = new ArrayList<>();
+        List<Key> other = new ArrayList<>();
         List<String> terms = new ArrayList<>();
-        boolean nullsNeverMatch = true;
         int i = 0;
         while (i < ownKeys.size()) {
             boolean nullSafe = isNullSafe(ownKeys, i) && isNullSafe(otherKeys, i);
-            List<String> pair = Advice.columns(List.of(key(ownKeys, i, nullSafe), key(otherKeys, i, nullSafe)));
-            if (pair.size() < 2) {
+            Optional<Key> a = key(ownKeys.get(i), nullSafe);
+            Optional<Key> b = key(otherKeys.get(i), nullSafe);
+            if (a.isEmpty() || b.isEmpty()) {
                 return UNKNOWN;
             }
-            nullsNeverMatch &= !nullSafe;
-            own.add(pair.get(0));
-            other.add(pair.get(1));
-            terms.add("a." + pair.get(0) + (nullSafe ? " <=> b." : " = b.") + pair.get(1));
+            own.add(a.get());
+            other.add(b.get());
+            terms.add(a.get().sql("a.") + (nullSafe ? " <=> " : " = ") + b.get().sql("b."));
             i += nullSafe ? 2 : 1;
         }
         if (!join.condition().isEmpty()) {
             terms.add("(yourOtherCondition)");
         }
-        return new JoinKeys(own, other, String.join(" AND ", terms), nullsNeverMatch);
+        return new JoinKeys(own, other, String.join(" AND ", terms), ownKeys.size() - own.size());
     }
 
-    /** Returns whether the keys are columns, and not placeholders. */
+    /** Returns whether the keys are those of the plan, and not placeholders. */
     boolean isTranslated() {
         return !equals(UNKNOWN);
     }
 
+    /** Returns whether it is certain that rows with a null in any key have no match. */
+    boolean nullsNeverMatch() {
+        return isTranslated() && nullSafeKeys == 0;
+    }
+
+    /** Returns the key columns of {@code a}, each once. */
+    List<String> ownColumns() {
+        return own.stream().map(Key::column).distinct().toList();
+    }
+
     /** Returns the predicate for the rows of {@code a} that have a null in a key. */
     String anyNull() {
-        return own.stream().map(key -> "a." + key + " IS NULL").collect(Collectors.joining(" OR "));
+        return own.stream().map(key -> key.sql("a.") + " IS NULL").collect(Collectors.joining(" OR "));
     }
 
     /** Returns the predicate for the other rows of {@code a}. */
     String noNull() {
-        return own.stream().map(key -> "a." + key + " IS NOT NULL").collect(Collectors.joining(" AND "));
+        return own.stream().map(key -> key.sql("a.") + " IS NOT NULL").collect(Collectors.joining(" AND "));
     }
 
     private static boolean isNullSafe(List<String> keys, int i) {
@@ -73,7 +99,11 @@ record JoinKeys(List<String> own, List<String> other, String on, boolean nullsNe
         return coalesce.matches() && i + 1 < keys.size() && keys.get(i + 1).equals("isnull(" + coalesce.group(1) + ")");
     }
 
-    private static String key(List<String> keys, int i, boolean nullSafe) {
-        return nullSafe ? COALESCE.matcher(keys.get(i)).replaceFirst("$1") : keys.get(i);
+    private static Optional<Key> key(String expression, boolean nullSafe) {
+        String compared = nullSafe ? COALESCE.matcher(expression).replaceFirst("$1") : expression;
+        Matcher cast = CAST.matcher(compared);
+        return cast.matches()
+                ? Advice.column(cast.group(1)).map(column -> new Key(column, cast.group(2)))
+                : Advice.column(compared).map(column -> new Key(column, ""));
     }
 }

@@ -13,35 +13,49 @@ final class JoinLimits {
 
     private JoinLimits() {}
 
+    /** Returns the warning for a salt whose keys the reader has to fill in; otherwise it is empty. */
+    static String saltWarning(JoinText join, JoinKeys keys, boolean swapped) {
+        if (keys.isTranslated() || join.leftKeys().isEmpty()) {
+            return "";
+        }
+        return "Rows lose their matches unless each " + Advice.ANY_KEY
+                + " is the expression that the join compares, with its casts."
+                + " In the plan, these are " + String.join(", ", join.keys(swapped)) + " for \"skewed\" and "
+                + String.join(", ", join.keys(!swapped)) + " for \"other\".";
+    }
+
+    /** Returns the warning for a join that may be a set operation, which compares all columns by {@code <=>}; otherwise it is empty. */
+    static String distinctWarning(JoinText join, JoinKeys keys) {
+        if (!isFilter(join)
+                || (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size())) {
+            return "";
+        }
+        return "If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
+                + ", apply DISTINCT to its result, or it keeps duplicate rows.";
+    }
+
     /** Returns the limits, one per line, for code whose side {@code a} is the join's left side unless it is swapped. */
-    static String of(JoinText join, boolean swapped) {
+    static String limits(JoinText join, boolean swapped) {
         List<String> limits = new ArrayList<>();
         limits.add("\"skewed\" is the " + (swapped ? "right" : "left")
                 + " side of the join in the plan. Each side needs unique column names.");
-        if (!JoinKeys.of(join, swapped).isTranslated() && !join.leftKeys().isEmpty()) {
-            limits.add("In the plan, the keys of \"skewed\" are " + keys(join, swapped) + ", and those of \"other\" "
-                    + keys(join, !swapped) + ". Each " + Advice.ANY_KEY
-                    + " must be such an expression, with its casts, or rows lose their matches.");
-        }
         if (!join.condition().isEmpty()) {
             limits.add("In the plan, yourOtherCondition is " + Words.cut(join.condition()) + ".");
         }
         limits.add(
                 "If your join also has conditions on one side only, add them; the plan does not show them with the join.");
-        limits.add(
-                switch (join.type()) {
-                    case "LeftSemi" -> "If the join stands for an INTERSECT, apply DISTINCT to its result.";
-                    case "LeftAnti" -> "If the join stands for an EXCEPT, apply DISTINCT to its result.";
-                    default ->
-                        "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING), "
-                                + (join.type().equals("FullOuter")
-                                        ? "merge the key columns with coalesce."
-                                        : "drop the key columns of \"other\".");
-                });
+        if (!isFilter(join)) {
+            String using = join.type().equals("FullOuter")
+                    ? "merge the key columns with coalesce."
+                    : "drop the key columns of \"other\".";
+            limits.add(
+                    "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING), "
+                            + using);
+        }
         return String.join("\n", limits);
     }
 
-    private static String keys(JoinText join, boolean isRight) {
-        return Words.cut(String.join(", ", isRight ? join.rightKeys() : join.leftKeys()));
+    private static boolean isFilter(JoinText join) {
+        return join.type().equals("LeftSemi") || join.type().equals("LeftAnti");
     }
 }

@@ -53,6 +53,11 @@ public record JoinText(List<String> leftKeys, List<String> rightKeys, String typ
                 : new JoinText(List.of(), List.of(), "", "");
     }
 
+    /** Returns the key expressions of one side. */
+    public List<String> keys(boolean isRight) {
+        return isRight ? rightKeys : leftKeys;
+    }
+
     private static String condition(String rest) {
         return OTHER_ARGUMENTS
                 .matcher(rest)
