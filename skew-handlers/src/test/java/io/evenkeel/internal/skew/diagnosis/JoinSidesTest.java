@@ -134,6 +134,7 @@ class JoinSidesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        [cast(raw#1 as date)], [k#4], Inner       | 10 | try_to_date as a cast
         [k#1], [k#4], RightOuter                  | 11 | (USING), drop the key columns of "other"
         [k#1], [k#4], Inner, (ts#2 > start#5)     | 10 | yourOtherCondition is (ts > start)
         """)
@@ -160,10 +161,12 @@ class JoinSidesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        [k#1], [cast(trim(code#4) as int)], Inner | are k for "skewed" and cast(trim(code) as int) for "other".
+        [k#1], [cast(trim(code#4) as int)], Inner | forms: k for "skewed" and cast(trim(code) as int) for "other".
         [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftAnti | EXCEPT, apply DISTINCT
         [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftSemi | INTERSECT, apply DISTINCT
-        [k#1], [k#4], LeftAnti                    | can change the order of rows
+        [k#1], [k#4], LeftAnti                    | before you renamed them
+        [k#1], [k#4], LeftSemi                    | before you renamed them
+        [k#1], [k#4], Inner                       | can change the order of rows
         """)
     void codeThatMayChangeTheRowsStartsWithAWarning(String arguments, String warning) {
         Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), 10);

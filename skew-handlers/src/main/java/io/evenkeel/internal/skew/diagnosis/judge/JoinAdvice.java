@@ -144,8 +144,8 @@ final class JoinAdvice {
         Advice advice = new Advice(name, facts);
         if (facts.plan().sql()) {
             advice.with("saltWarning", JoinLimits.saltWarning(join, keys, isRightFirst))
-                    .with("distinctWarning", JoinLimits.distinctWarning(join, keys))
-                    .with("joinLimits", JoinLimits.limits(join, isRightFirst));
+                    .with("filterWarning", JoinLimits.filterWarning(join, keys))
+                    .with("joinLimits", JoinLimits.limits(join, keys, isRightFirst));
         }
         return advice.with("k", keys.own().get(0).sql(""))
                 .with("ownKeys", String.join(", ", own))

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The condition of an equi-join, translated from the plan back to SQL over the sides {@code a} and {@code b}. A part
@@ -77,6 +78,11 @@ record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
     /** Returns whether it is certain that rows with a null in any key have no match. */
     boolean nullsNeverMatch() {
         return isTranslated() && nullSafeKeys == 0;
+    }
+
+    boolean hasCast() {
+        return Stream.concat(own.stream(), other.stream())
+                .anyMatch(key -> !key.type().isEmpty());
     }
 
     /** Returns the key columns of {@code a}, each once. */

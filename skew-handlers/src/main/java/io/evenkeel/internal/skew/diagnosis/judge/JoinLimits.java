@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Lists what the reader must do so that the rewrite of a SQL join keeps the result. The rewrite is made from the plan,
- * whose join differs from the program's: Spark casts keys, pushes conditions down, and turns set operations into joins.
- * Stateless.
+ * whose join differs from the program's: Spark casts keys, pushes conditions and joins down, and turns set operations
+ * into joins. Stateless.
  */
 final class JoinLimits {
 
@@ -20,27 +20,38 @@ final class JoinLimits {
         }
         return "Rows lose their matches unless each " + Advice.ANY_KEY
                 + " is the expression that the join compares, with its casts."
-                + " In the plan, these are " + String.join(", ", join.keys(swapped)) + " for \"skewed\" and "
+                + " Write these as in your join. The plan has Spark's internal forms: "
+                + String.join(", ", join.keys(swapped)) + " for \"skewed\" and "
                 + String.join(", ", join.keys(!swapped)) + " for \"other\".";
     }
 
-    /** Returns the warning for a join that may be a set operation, which compares all columns by {@code <=>}; otherwise it is empty. */
-    static String distinctWarning(JoinText join, JoinKeys keys) {
-        if (!isFilter(join)
-                || (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size())) {
+    /** Returns the warning for a semi or anti join; for others it is empty. */
+    static String filterWarning(JoinText join, JoinKeys keys) {
+        if (!isFilter(join)) {
             return "";
         }
-        return "If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
+        String renamed =
+                "Spark moves this join below a select, so the code may name columns of \"skewed\" as they were before you renamed them. Use the names in your join, or other rows match.";
+        // A set operation compares all columns by <=>.
+        if (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size()) {
+            return renamed;
+        }
+        return renamed + " If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
                 + ", apply DISTINCT to its result, or it keeps duplicate rows.";
     }
 
     /** Returns the limits, one per line, for code whose side {@code a} is the join's left side unless it is swapped. */
-    static String limits(JoinText join, boolean swapped) {
+    static String limits(JoinText join, JoinKeys keys, boolean swapped) {
         List<String> limits = new ArrayList<>();
         limits.add("\"skewed\" is the " + (swapped ? "right" : "left")
                 + " side of the join in the plan. Each side needs unique column names.");
         if (!join.condition().isEmpty()) {
-            limits.add("In the plan, yourOtherCondition is " + Words.cut(join.condition()) + ".");
+            limits.add("In the plan, yourOtherCondition is " + Words.cut(join.condition())
+                    + ". Write it as in your join, with a for \"skewed\" and b for \"other\".");
+        }
+        if (keys.hasCast()) {
+            limits.add(
+                    "The plan also shows functions such as try_to_date as a cast. If your join has one, use it instead.");
         }
         limits.add(
                 "If your join also has conditions on one side only, add them; the plan does not show them with the join.");
