@@ -42,8 +42,8 @@ class JoinSidesTest {
     /** The stage joins the shuffles 10 and 11, and then their result and shuffle 12. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        Inner      | Inner     | 10 | true  | JOIN (SELECT *, explode(if(id <=>
-        Inner      | Inner     | 11 | true  | JOIN (SELECT *, explode(if(k <=>
+        Inner      | Inner     | 10 | true  | JOIN (SELECT *, explode(if(coalesce(id) <=>
+        Inner      | Inner     | 11 | true  | JOIN (SELECT *, explode(if(coalesce(k) <=>
         Inner      | Inner     | 12 | false | ON a.last = b.k AND
         LeftOuter  | Inner     | 10 | true  | WHERE a.k IS NULL
         RightOuter | Inner     | 11 | true  | WHERE a.id IS NULL
@@ -135,6 +135,7 @@ class JoinSidesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         [cast(raw#1 as date)], [k#4], Inner       | 10 | try_to_date as a cast
+        [k#1], [k#4], Inner                       | 11 | (USING), drop the key columns of the right side
         [k#1], [k#4], RightOuter                  | 11 | (USING), drop the key columns of "other"
         [k#1], [k#4], Inner, (ts#2 > start#5)     | 10 | yourOtherCondition is (ts > start)
         """)
@@ -155,7 +156,10 @@ class JoinSidesTest {
         Remedy remedy = remedyOfHotInput(plan, hot);
 
         assertThat(remedy.sqlCode())
-                .contains("SELECT *, if(" + own + " <=>", "explode(if(" + other + " <=>", "ON " + on + " AND");
+                .contains(
+                        "SELECT *, if(coalesce(" + own + ") <=>",
+                        "explode(if(coalesce(" + other + ") <=>",
+                        "ON " + on + " AND");
         assertThat(remedy.keepsRows()).isTrue();
     }
 

@@ -87,7 +87,7 @@ record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
 
     /** Returns the key columns of {@code a}, each once. */
     List<String> ownColumns() {
-        return own.stream().map(Key::column).distinct().toList();
+        return isTranslated() ? own.stream().map(Key::column).distinct().toList() : List.of("yourKeyColumn");
     }
 
     /** Returns the predicate for the rows of {@code a} that have a null in a key. */

@@ -31,7 +31,8 @@ final class JoinLimits {
             return "";
         }
         String renamed =
-                "Spark moves this join below a select, so the code may name columns of \"skewed\" as they were before you renamed them. Use the names in your join, or other rows match.";
+                "Spark can move this join below a select, so the code may name columns of \"skewed\" as they were"
+                        + " before you renamed them. Use the names in your join, or other rows match.";
         // A set operation compares all columns by <=>.
         if (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size()) {
             return renamed;
@@ -56,9 +57,11 @@ final class JoinLimits {
         limits.add(
                 "If your join also has conditions on one side only, add them; the plan does not show them with the join.");
         if (!isFilter(join)) {
-            String using = join.type().equals("FullOuter")
-                    ? "merge the key columns with coalesce."
-                    : "drop the key columns of \"other\".";
+            String using = switch (join.type()) {
+                case "FullOuter" -> "merge the key columns with coalesce.";
+                case "LeftOuter", "RightOuter" -> "drop the key columns of \"other\".";
+                default -> "drop the key columns of the right side of your join.";
+            };
             limits.add(
                     "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING), "
                             + using);
