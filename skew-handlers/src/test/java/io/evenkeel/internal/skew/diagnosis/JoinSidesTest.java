@@ -135,8 +135,9 @@ class JoinSidesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         [cast(raw#1 as date)], [k#4], Inner       | 10 | try_to_date as a cast
-        [k#1], [k#4], Inner                       | 11 | (USING), drop the key columns of the right side
-        [k#1], [k#4], RightOuter                  | 11 | (USING), drop the key columns of "other"
+        [k#1], [k#4], Inner                       | 11 | (USING), keep the keys of your left side
+        [k#1], [k#4], RightOuter                  | 11 | of a right join those of the right side
+        [k#1], [k#4], LeftOuter                   | 10 | a count without matches is 0
         [k#1], [k#4], Inner, (ts#2 > start#5)     | 10 | yourOtherCondition is (ts > start)
         """)
     void theLimitsSayHowThePlanMayDifferFromTheProgram(String arguments, int hot, String limit) {
@@ -169,6 +170,8 @@ class JoinSidesTest {
         [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftAnti | EXCEPT, apply DISTINCT
         [coalesce(k#1, 0), isnull(k#1)], [coalesce(k#4, 0), isnull(k#4)], LeftSemi | INTERSECT, apply DISTINCT
         [k#1], [k#4], LeftAnti                    | before you renamed them
+        [k#1], [k#4], LeftSemi                    | first cast them to one type
+        [pythonUDF0#1], [pythonUDF0#4], Inner     | unless each yourKey is
         [k#1], [k#4], LeftSemi                    | before you renamed them
         [k#1], [k#4], Inner                       | can change the order of rows
         """)

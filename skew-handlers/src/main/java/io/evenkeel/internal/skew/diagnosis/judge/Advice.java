@@ -24,6 +24,9 @@ final class Advice {
     /** Names that need backticks. Expressions have parentheses, or start with a keyword. */
     private static final Pattern QUOTED_COLUMN = Pattern.compile("(?!CASE |NOT )\\p{L}[\\p{L}\\p{N}_ -]*");
 
+    /** Spark's name for the result of a Python function. */
+    private static final Pattern PYTHON_RESULT = Pattern.compile("pythonUDF\\d+");
+
     private static final Pattern PLAIN_KEY = Pattern.compile("[\\w .@:/+-]{1,60}");
 
     private final String name;
@@ -64,6 +67,9 @@ final class Advice {
 
     /** Returns the name of a column as code needs it; empty for another expression. */
     static Optional<String> column(String key) {
+        if (PYTHON_RESULT.matcher(key).matches()) {
+            return Optional.empty();
+        }
         return COLUMN.matcher(key).matches()
                 ? Optional.of(key)
                 : Optional.of("`" + key + "`")

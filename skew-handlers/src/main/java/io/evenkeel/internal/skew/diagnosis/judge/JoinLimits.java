@@ -11,6 +11,12 @@ import java.util.List;
  */
 final class JoinLimits {
 
+    /** Spark moves a semi or anti join below a projection, and casts the keys of IN and of set operations in one. */
+    private static final String HIDDEN_KEYS =
+            "The plan can hide renames and casts of this join's keys, and then other rows match."
+                    + " The code may name columns of \"skewed\" as they were before you renamed them: use the names in your join."
+                    + " If the keys of the two sides differ in type, first cast them to one type in your query, and check its result.";
+
     private JoinLimits() {}
 
     /** Returns the warning for a salt whose keys the reader has to fill in; otherwise it is empty. */
@@ -30,14 +36,11 @@ final class JoinLimits {
         if (!isFilter(join)) {
             return "";
         }
-        String renamed =
-                "Spark can move this join below a select, so the code may name columns of \"skewed\" as they were"
-                        + " before you renamed them. Use the names in your join, or other rows match.";
         // A set operation compares all columns by <=>.
         if (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size()) {
-            return renamed;
+            return HIDDEN_KEYS;
         }
-        return renamed + " If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
+        return HIDDEN_KEYS + " If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
                 + ", apply DISTINCT to its result, or it keeps duplicate rows.";
     }
 
@@ -57,14 +60,13 @@ final class JoinLimits {
         limits.add(
                 "If your join also has conditions on one side only, add them; the plan does not show them with the join.");
         if (!isFilter(join)) {
-            String using = switch (join.type()) {
-                case "FullOuter" -> "merge the key columns with coalesce.";
-                case "LeftOuter", "RightOuter" -> "drop the key columns of \"other\".";
-                default -> "drop the key columns of the right side of your join.";
-            };
+            // A later filter can turn the program's outer join into another type, so this does not depend on the
+            // plan's.
             limits.add(
-                    "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING), "
-                            + using);
+                    "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING),"
+                            + " keep the keys of your left side; of a right join those of the right side, of a full join their coalesce.");
+            limits.add("If the join stands for a subquery, first write that as a join with the same result."
+                    + " For example, a count without matches is 0 in a subquery, but null after a left join.");
         }
         return String.join("\n", limits);
     }
