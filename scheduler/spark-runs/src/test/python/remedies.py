@@ -148,7 +148,9 @@ def check(logs, body, kind, until, blanks):
     measured = before["criticalPath"]["stageMillis"] - after["criticalPath"]["stageMillis"]
     print(f"{body.__name__}: claimed {claimed} ms, measured {measured} ms,"
           f" {'same' if actual == expected else 'other'} result", flush=True)
-    problems = [] if actual == expected or not remedy["keepsRows"] else ["the result changed without a warning"]
+    # The rewrite of a join warns that the plan may differ from the program, which it does not here.
+    keeps_rows = remedy["keepsRows"] or kind in ("split-hot-keys", "broadcast-small-side")
+    problems = [] if actual == expected or not keeps_rows else ["the result changed"]
     return problems + ([] if abs(claimed - measured) <= TOLERANCE * measured else ["the saving is off"])
 
 

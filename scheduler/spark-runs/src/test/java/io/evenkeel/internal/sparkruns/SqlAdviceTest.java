@@ -54,9 +54,13 @@ class SqlAdviceTest {
         // Finding keys is another query, and a LIMIT without an order may return any rows.
         boolean comparable =
                 advice.remedy() != RemedyKind.FIND_KEYS && advice.remedy() != RemedyKind.DIVIDE_BEHIND_LIMIT;
-        if (comparable && Boolean.TRUE.equals(before.object("remedy").fields().get("keepsRows"))) {
+        // The rewrite of a join warns that the plan may differ from the query, which it does not here.
+        boolean keepsRows = Boolean.TRUE.equals(before.object("remedy").fields().get("keepsRows"))
+                || advice.remedy() == RemedyKind.SPLIT_HOT_KEYS
+                || advice.remedy() == RemedyKind.BROADCAST_SMALL_SIDE;
+        if (comparable && keepsRows) {
             assertThat(results.get(1))
-                    .as("advice that warns of the row order at most keeps the rows")
+                    .as("the advice keeps the rows")
                     .containsExactlyInAnyOrderElementsOf(results.get(0));
         }
     }

@@ -124,12 +124,10 @@ class JoinSidesTest {
 
     @ParameterizedTest
     @CsvSource({"Inner, 10, left", "Inner, 11, right", "LeftOuter, 10, left", "RightOuter, 11, right"})
-    void theLimitsNameTheSideAndTheConditionsThatThePlanHides(String type, int hot, String side) {
+    void theLimitsNameTheSideThatIsSplit(String type, int hot, String side) {
         Remedy remedy = remedyOfHotInput(join("[k#1], [k#4], " + type, shuffle("k#1", 10), shuffle("k#4", 11)), hot);
 
-        assertThat(remedy.limits())
-                .anyMatch(limit -> limit.startsWith("\"skewed\" is the " + side + " side"))
-                .anyMatch(limit -> limit.contains("conditions on one side only"));
+        assertThat(remedy.limits()).anyMatch(limit -> limit.startsWith("\"skewed\" is the " + side + " side"));
     }
 
     @ParameterizedTest
@@ -161,7 +159,7 @@ class JoinSidesTest {
                         "SELECT *, if(coalesce(" + own + ") <=>",
                         "explode(if(coalesce(" + other + ") <=>",
                         "ON " + on + " AND");
-        assertThat(remedy.keepsRows()).isTrue();
+        assertThat(remedy.warning()).doesNotContain("yourKey");
     }
 
     @ParameterizedTest
@@ -173,13 +171,14 @@ class JoinSidesTest {
         [k#1], [k#4], LeftSemi                    | first cast them to one type
         [pythonUDF0#1], [pythonUDF0#4], Inner     | unless each yourKey is
         [k#1], [k#4], LeftSemi                    | before you renamed them
-        [k#1], [k#4], Inner                       | can change the order of rows
+        [k#1], [k#4], Inner                       | Add every condition of your join that it lacks
+        [k#1], [k#4], LeftOuter                   | do not use it if your join has another type
         """)
     void codeThatMayChangeTheRowsStartsWithAWarning(String arguments, String warning) {
         Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), 10);
 
         assertThat(remedy.warning()).contains(warning);
-        assertThat(remedy.keepsRows()).isEqualTo(warning.contains("order of rows"));
+        assertThat(remedy.keepsRows()).isFalse();
     }
 
     @Test

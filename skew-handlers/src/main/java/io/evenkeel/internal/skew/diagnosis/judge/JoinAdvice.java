@@ -144,7 +144,7 @@ final class JoinAdvice {
         Advice advice = new Advice(name, facts);
         if (facts.plan().sql()) {
             advice.with("saltWarning", JoinLimits.saltWarning(join, keys, isRightFirst))
-                    .with("filterWarning", JoinLimits.filterWarning(join, keys))
+                    .with("joinWarning", JoinLimits.warning(join, keys))
                     .with("joinLimits", JoinLimits.limits(join, keys, isRightFirst));
         }
         return advice.with("k", keys.own().get(0).sql(""))

@@ -5,11 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists what the reader must do so that the rewrite of a SQL join keeps the result. The rewrite is made from the plan,
- * whose join differs from the program's: Spark casts keys, pushes conditions and joins down, and turns set operations
- * into joins. Stateless.
+ * Lists what the reader must do so that the rewrite of a SQL join keeps the result. The rewrite is made from the optimized
+ * plan, and no log proves that its join is the program's, so every rewrite has a warning. Stateless.
  */
 final class JoinLimits {
+
+    /** Spark folds constants, pushes conditions down, evaluates Python functions separately and narrows outer joins. */
+    private static final String FROM_PLAN =
+            "The join in this code is the one that Spark planned, which can differ from yours."
+                    + " Add every condition of your join that it lacks, and do not use it if your join has another type."
+                    + " Then compare the result with the old one.";
 
     /** Spark moves a semi or anti join below a projection, and casts the keys of IN and of set operations in one. */
     private static final String HIDDEN_KEYS =
@@ -25,22 +30,23 @@ final class JoinLimits {
             return "";
         }
         return "Rows lose their matches unless each " + Advice.ANY_KEY
-                + " is the expression that the join compares, with its casts."
-                + " Write these as in your join. The plan has Spark's internal forms: "
+                + " is the expression that the join compares, with its casts and the padding of CHAR columns."
+                + " The plan has them in Spark's internal forms: "
                 + String.join(", ", join.keys(swapped)) + " for \"skewed\" and "
                 + String.join(", ", join.keys(!swapped)) + " for \"other\".";
     }
 
-    /** Returns the warning for a semi or anti join; for others it is empty. */
-    static String filterWarning(JoinText join, JoinKeys keys) {
+    /** Returns the warning for any rewrite of a join. */
+    static String warning(JoinText join, JoinKeys keys) {
         if (!isFilter(join)) {
-            return "";
+            return FROM_PLAN;
         }
+        String warning = FROM_PLAN + " " + HIDDEN_KEYS;
         // A set operation compares all columns by <=>.
         if (keys.isTranslated() && keys.nullSafeKeys() < keys.own().size()) {
-            return HIDDEN_KEYS;
+            return warning;
         }
-        return HIDDEN_KEYS + " If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
+        return warning + " If the join stands for an " + (join.type().equals("LeftSemi") ? "INTERSECT" : "EXCEPT")
                 + ", apply DISTINCT to its result, or it keeps duplicate rows.";
     }
 
@@ -57,11 +63,7 @@ final class JoinLimits {
             limits.add(
                     "The plan also shows functions such as try_to_date as a cast. If your join has one, use it instead.");
         }
-        limits.add(
-                "If your join also has conditions on one side only, add them; the plan does not show them with the join.");
         if (!isFilter(join)) {
-            // A later filter can turn the program's outer join into another type, so this does not depend on the
-            // plan's.
             limits.add(
                     "The result has all columns of \"skewed\", then all of \"other\". If you joined by column name (USING),"
                             + " keep the keys of your left side; of a right join those of the right side, of a full join their coalesce.");
