@@ -133,6 +133,7 @@ class JoinSidesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         [cast(raw#1 as date)], [k#4], Inner       | 10 | try_to_date as a cast
+        [cast(s#1 as bigint)], [k#4], LeftOuter   | 10 | values that the cast rejects
         [k#1], [k#4], Inner                       | 11 | (USING), keep the keys of your left side
         [k#1], [k#4], RightOuter                  | 11 | of a right join those of the right side
         [k#1], [k#4], LeftOuter                   | 10 | a count without matches is 0
@@ -172,7 +173,8 @@ class JoinSidesTest {
         [pythonUDF0#1], [pythonUDF0#4], Inner     | unless each yourKey is
         [k#1], [k#4], LeftSemi                    | before you renamed them
         [k#1], [k#4], Inner                       | Add every condition of your join that it lacks
-        [k#1], [k#4], LeftOuter                   | do not use it if your join has another type
+        [k#1], [k#4], LeftOuter                   | Do not use it if your join has another type
+        [v#2, k#1], [v#5, k#4], Inner             | if it has a condition that your join lacks
         """)
     void codeThatMayChangeTheRowsStartsWithAWarning(String arguments, String warning) {
         Remedy remedy = remedyOfHotInput(join(arguments, shuffle("k#1", 10), shuffle("k#4", 11)), 10);

@@ -10,10 +10,11 @@ import java.util.List;
  */
 final class JoinLimits {
 
-    /** Spark folds constants, pushes conditions down, evaluates Python functions separately and narrows outer joins. */
+    /** Spark folds constants, moves conditions into and out of joins, evaluates Python functions separately and narrows outer joins. */
     private static final String FROM_PLAN =
             "The join in this code is the one that Spark planned, which can differ from yours."
-                    + " Add every condition of your join that it lacks, and do not use it if your join has another type."
+                    + " Add every condition of your join that it lacks."
+                    + " Do not use it if your join has another type, or if it has a condition that your join lacks."
                     + " Then compare the result with the old one.";
 
     /** Spark moves a semi or anti join below a projection, and casts the keys of IN and of set operations in one. */
@@ -62,6 +63,7 @@ final class JoinLimits {
         if (keys.hasCast()) {
             limits.add(
                     "The plan also shows functions such as try_to_date as a cast. If your join has one, use it instead.");
+            limits.add("If a filter removes values that the cast rejects, apply it to that side before this code.");
         }
         if (!isFilter(join)) {
             limits.add(
