@@ -39,8 +39,8 @@ class SafeAdviceTest {
         [k#1], [id#3], LeftAnti, BuildRight            | a.k = b.id AND a.skew_salt = b.skew_salt"), "left_anti"
         [Cross#1], [_c0#3], LeftSemi                   | a.Cross = b._c0 AND a.skew_salt = b.skew_salt"), "left_semi"
         [user id#1], [user-id#3], Inner                | a.`user id` = b.`user-id` AND
-        [lower(k#1), d#2], [k#3, d#4], LeftOuter       | yourJoinCondition AND a.skew_salt
-        [a#1[0]], [k#3], Inner                         | yourJoinCondition AND a.skew_salt
+        [lower(k#1), d#2], [k#3, d#4], LeftOuter       | (yourJoinCondition) AND a.skew_salt
+        [a#1[0]], [k#3], Inner                         | (yourJoinCondition) AND a.skew_salt
         [coalesce(k#1, ), isnull(k#1)], [coalesce(k#3, ), isnull(k#3)], LeftOuter | a.k <=> b.k AND a.skew_salt
         """)
     void theConditionIsKeptOrLeftToFillIn(String arguments, String code) {

@@ -429,12 +429,13 @@ class SqlPlansTest {
     }
 
     /** Returns the code for a skewed full outer join whose left side is small. */
-    private static String fullJoin(String condition) {
+    private static String fullJoin(String key, String condition) {
         PlanText small = PlanText.of("Exchange", "Exchange hashpartitioning(id#4, 8), ENSURE_REQUIREMENTS")
                 .with("shuffle bytes written=11", "records read=12");
         PlanText large = PlanText.of("Exchange", "Exchange hashpartitioning(k#1, 8), ENSURE_REQUIREMENTS")
                 .with("shuffle bytes written=21", "records read=22");
-        PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [id#4], [k#1], FullOuter" + condition, small, large)
+        PlanText join = PlanText.of(
+                        "SortMergeJoin", "SortMergeJoin [id#4], [" + key + "], FullOuter" + condition, small, large)
                 .with("number of output rows=" + CONSUMED);
         LogBuilder log = new LogBuilder("full")
                 .executor("1", "host1", 8)
@@ -456,8 +457,10 @@ class SqlPlansTest {
 
     @Test
     void aSkewedFullJoinIsRewrittenOnlyIfItsKeysAreItsWholeCondition() {
-        assertThat(fullJoin("")).contains("broadcast(other)", "a.k = b.id", "skewed.select(\"k\").distinct()");
-        assertThat(fullJoin(", (v#2 > w#5)")).contains("groupBy").doesNotContain("broadcast");
+        assertThat(fullJoin("k#1", "")).contains("broadcast(other)", "a.k = b.id", "skewed.select(\"k\").distinct()");
+        assertThat(fullJoin("k#1", ", (v#2 > w#5)")).contains("groupBy").doesNotContain("broadcast");
+        assertThat(fullJoin("cast(k#1 as string)", "")).contains("groupBy").doesNotContain("broadcast");
+        assertThat(fullJoin("md5(k#1)", "")).contains("groupBy").doesNotContain("broadcast");
     }
 
     @Test

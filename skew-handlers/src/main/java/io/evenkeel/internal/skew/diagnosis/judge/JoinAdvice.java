@@ -95,9 +95,15 @@ final class JoinAdvice {
         return withAqe(rewrite(nulls ? "null-keys" : "salted-join", isRightSplit()));
     }
 
-    /** The rewrite keeps the result only if the keys are the whole condition. */
+    /**
+     * The rewrite keeps the result only if equal columns are the whole condition. It takes the distinct values of these
+     * columns, which a cast or another expression may tell apart.
+     */
     Advice forFullJoin() {
-        return join.type().equals("FullOuter") && join.condition().isEmpty() && hasSmallSide()
+        JoinKeys keys = JoinKeys.of(join, false);
+        boolean isOnColumns =
+                keys.isTranslated() && !keys.hasCast() && join.condition().isEmpty();
+        return join.type().equals("FullOuter") && isOnColumns && hasSmallSide()
                 ? rewrite("split-full-join", isRightLarger()).with("size", Words.bytes(Collections.min(sides)))
                 : findKeys();
     }

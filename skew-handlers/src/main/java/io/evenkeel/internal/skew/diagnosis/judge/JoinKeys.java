@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
 
     private static final List<Key> ANY = List.of(new Key(Advice.ANY_KEY, ""));
-    private static final JoinKeys UNKNOWN = new JoinKeys(ANY, ANY, "yourJoinCondition", 0);
+    private static final JoinKeys UNKNOWN = new JoinKeys(ANY, ANY, "(yourJoinCondition)", 0);
 
     /** Spark plans {@code x <=> y} as two keys: {@code coalesce(x, DEFAULT)} and {@code isnull(x)}. */
     private static final Pattern COALESCE = Pattern.compile("coalesce\\(([^,()]+), [^,()]*\\)");
@@ -87,7 +87,7 @@ record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
 
     /** Returns the key columns of {@code a}, each once. */
     List<String> ownColumns() {
-        return isTranslated() ? own.stream().map(Key::column).distinct().toList() : List.of("yourKeyColumn");
+        return own.stream().map(Key::column).distinct().toList();
     }
 
     /** Returns the predicate for the rows of {@code a} that have a null in a key. */

@@ -56,7 +56,7 @@ final class JoinLimits {
         List<String> limits = new ArrayList<>();
         limits.add("\"skewed\" is the " + (swapped ? "right" : "left")
                 + " side of the join in the plan. Each side needs unique column names.");
-        if (!join.condition().isEmpty()) {
+        if (keys.isTranslated() && !join.condition().isEmpty()) {
             limits.add("In the plan, yourOtherCondition is " + Words.cut(join.condition())
                     + ". Write it as in your join, with a for \"skewed\" and b for \"other\".");
         }
