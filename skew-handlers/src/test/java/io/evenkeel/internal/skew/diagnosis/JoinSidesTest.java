@@ -216,7 +216,7 @@ class JoinSidesTest {
         PlanText plan = join("[k#1, m#2], [id#4, n#5], LeftOuter", shuffle("k#1, m#2", 10), shuffle("id#4, n#5", 11));
 
         assertThat(remedyOfHotInput(plan, 10).sqlCode())
-                .contains("WHERE a.k IS NOT NULL AND a.m IS NOT NULL", "WHERE a.k IS NULL OR a.m IS NULL");
+                .contains("WHERE a.k IS NOT NULL AND a.m IS NOT NULL", "WHERE (a.k IS NULL OR a.m IS NULL)");
     }
 
     @Test

@@ -92,7 +92,8 @@ record JoinKeys(List<Key> own, List<Key> other, String on, int nullSafeKeys) {
 
     /** Returns the predicate for the rows of {@code a} that have a null in a key. */
     String anyNull() {
-        return own.stream().map(key -> key.sql("a.") + " IS NULL").collect(Collectors.joining(" OR "));
+        String any = own.stream().map(key -> key.sql("a.") + " IS NULL").collect(Collectors.joining(" OR "));
+        return own.size() == 1 ? any : "(" + any + ")";
     }
 
     /** Returns the predicate for the other rows of {@code a}. */
